@@ -79,7 +79,7 @@ class RestartBench {
             command.addAll(List.of(
                     "-Djava.io.tmpdir=" + folder,
                     "-cp",
-                    System.getProperty("java.class.path"),
+                    System.getProperty("bench.classpath", System.getProperty("java.class.path")),
                     CountingProcess.class.getName(),
                     engine,
                     cluster.bootstrap,
