@@ -76,7 +76,7 @@ public final class StreamThread implements Runnable {
     private final Membership membership;
     private final Clock clock;
     private final TaskTurns turns;
-    private final RepartitionPurge purge;
+    private final Committer committer;
     private final long pollIntervalMsMax;
     private final Backoff backoff = new Backoff();
     private final ConsumerLag lag;
@@ -87,11 +87,7 @@ public final class StreamThread implements Runnable {
     private @Nullable RuntimeException failedInRebalance;
     private boolean joined;
     private boolean workLeft;
-    /** Whether a commit has begun to flush the stores. No record is processed until it is done. */
-    private boolean flushing;
-
     private long polledAtMs;
-    private long committedAtMs;
     private volatile ThreadStatus status = ThreadStatus.NEW;
 
     /**
@@ -111,10 +107,7 @@ public final class StreamThread implements Runnable {
         this.tasks = new TaskSlots(engine, number, consumer, changelogs, tables);
         this.clock = engine.clock;
         this.turns = new TaskTurns(clock);
-        this.purge = new RepartitionPurge(
-                engine.topics.repartitionTopics(),
-                engine.settings.purgeIntervalMs(),
-                records -> admin.deleteRecords(records).all());
+        this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.lag = new ConsumerLag(consumer, engine.settings);
     }
@@ -155,7 +148,6 @@ public final class StreamThread implements Runnable {
         Throwable failure = null;
         try {
             polledAtMs = clock.nowMs();
-            committedAtMs = polledAtMs;
             subscribe();
             while (closing.getCount() > 0) {
                 runOnce();
@@ -203,7 +195,8 @@ public final class StreamThread implements Runnable {
             if (!membership.expectsNewGeneration()) {
                 restore();
                 process();
-                maybeCommit(open);
+                committer.maybeCommit(open, workMsMax());
+workLeft |= committer.isFlushing();
             }
             publish();
             if (status.allRunning()) {
@@ -231,9 +224,7 @@ public final class StreamThread implements Runnable {
     }
 
     private void poll() {
-        long sinceCommitMs = clock.nowMs() - committedAtMs;
-        long untilCommitMs = Math.max(0, engine.settings.commitIntervalMs() - sinceCommitMs);
-        long waitMs = workLeft || !changelogs.idle() ? 0 : Math.min(engine.settings.pollMs(), untilCommitMs);
+        long waitMs = workLeft || !changelogs.idle() ? 0 : Math.min(engine.settings.pollMs(), committer.untilDueMs());
         if (membership.expectsNewGeneration()) {
             waitMs = WORK_MS_MIN;
         }
@@ -256,7 +247,7 @@ public final class StreamThread implements Runnable {
     }
 
     private void process() {
-        if (flushing) {
+        if (committer.isFlushing()) {
             return;
         }
         if (engine.paused.getAsBoolean() || engine.group().shutdownRequested()) {
@@ -265,105 +256,12 @@ public final class StreamThread implements Runnable {
         }
         lag.refresh();
         long nowMs = clock.nowMs();
-        long untilCommitMs = committedAtMs + engine.settings.commitIntervalMs() - nowMs;
-        long workMs = Math.max(WORK_MS_MIN, Math.min(workMsMax(), untilCommitMs));
+        long workMs = Math.max(WORK_MS_MIN, Math.min(workMsMax(), committer.untilDueMs()));
         workLeft = turns.process(tasks.runningTasks(), nowMs + workMs, lag);
     }
 
     private long workMsMax() {
         return Math.min(WORK_MS_MAX, pollIntervalMsMax / 2);
-    }
-
-    private void maybeCommit(ProducerSession open) {
-        long nowMs = clock.nowMs();
-        boolean requested = flushing
-                || tables.memoryIsUsedUp()
-                || tasks.runningTasks().stream().anyMatch(task -> task.graph().commitRequested());
-        if (!requested && nowMs - committedAtMs < engine.settings.commitIntervalMs()) {
-            return;
-        }
-        flushing = !flush(workMsMax());
-        if (flushing) {
-            workLeft = true;
-            return;
-        }
-        committedAtMs = nowMs;
-        try {
-            commit(open);
-            tables.onCommit(open.delivered, false);
-            if (purge.due(nowMs)) {
-                purge.purge(nowMs, committed());
-            }
-        } catch (RebalanceInProgressException e) {
-            // The next poll finishes the rebalance; until then the group accepts no offsets.
-            LOG.debug("Commit put off: thread={}", number, e);
-        }
-    }
-
-    /** Flushes the stores. Operators downstream may be slow, so this can take several steps. */
-    private boolean flush(long timeMs) {
-        long deadlineMs = clock.nowMs() + timeMs;
-        for (StreamTask task : tasks.runningTasks()) {
-            if (!task.flush(() -> clock.roughlyNowMs() >= deadlineMs)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void commit(ProducerSession open) {
-        if (!flush(pollIntervalMsMax / 2)) {
-            throw new DeliveryException(
-                    "Results that had gathered could not all be processed in time",
-                    new IllegalStateException("More than " + pollIntervalMsMax / 2 + " ms were needed"));
-        }
-        tables.requireIntact();
-        Map<TopicPartition, OffsetAndMetadata> offsets = progress(false);
-        if (offsets.isEmpty() && open.hasUncommitted()) {
-            // Output of a timer. Only with offsets does the broker refuse the commit of a thread that has lost its
-            // tasks.
-            offsets = progress(true);
-        }
-        if (offsets.isEmpty() && !open.hasUncommitted()) {
-            return;
-        }
-        if (engine.settings.exactlyOnce()) {
-            open.commitTransaction(offsets, consumer.groupMetadata());
-        } else {
-            open.flush();
-            consumer.commitSync(offsets);
-        }
-        for (TaskSlot slot : tasks.running()) {
-            for (TopicPartition partition : slot.partitions) {
-                OffsetAndMetadata offset = offsets.get(partition);
-                if (offset != null) {
-                    slot.committed.put(partition, offset.offset());
-                }
-            }
-        }
-        backoff.reset();
-        engine.counters().commits.increment();
-    }
-
-    /**
-     * Returns the offsets that have moved since the last commit. For a partition without waiting records that is the
-     * consumer's position, which includes transaction markers, so that no lag remains.
-     */
-    private Map<TopicPartition, OffsetAndMetadata> progress(boolean withUnmoved) {
-        var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (TaskSlot slot : tasks.running()) {
-            StreamTask task = slot.task();
-            for (TopicPartition partition : slot.partitions) {
-                long waiting = task.firstWaitingOffset(partition);
-                long offset = waiting >= 0 ? waiting : consumer.position(partition);
-                Long committed = slot.committed.get(partition);
-                if (withUnmoved || committed == null || committed != offset) {
-                    String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
-                    offsets.put(partition, new OffsetAndMetadata(offset, metadata));
-                }
-            }
-        }
-        return offsets;
     }
 
     private void recover(RuntimeException cause) throws InterruptedException {
@@ -380,7 +278,7 @@ public final class StreamThread implements Runnable {
         abandonSession();
         tasks.reset();
         workLeft = false;
-        flushing = false;
+        committer.reset();
         publish();
         closing.await(pauseMs, TimeUnit.MILLISECONDS);
     }
@@ -391,8 +289,7 @@ public final class StreamThread implements Runnable {
             return;
         }
         try {
-            commit(open);
-            tables.onCommit(open.delivered, true);
+            committer.commitBeforeClosing(open);
         } catch (DeliveryException | KafkaException e) {
             LOG.warn(
                     "The last commit failed; its records will be processed again: thread={} cause={}",
@@ -428,20 +325,12 @@ public final class StreamThread implements Runnable {
 
     private void publish() {
         var next = new ThreadStatus(
-                joined, tasks.size(), tasks.running().size(), changelogs.remaining(), Map.copyOf(committed()));
+                joined, tasks.size(), tasks.running().size(), changelogs.remaining(), Map.copyOf(committer.committed()));
         ThreadStatus before = status;
         status = next;
         if (next.allRunning() != before.allRunning()) {
             listener.onStatus(this);
         }
-    }
-
-    private Map<TopicPartition, Long> committed() {
-        var committed = new HashMap<TopicPartition, Long>();
-        for (TaskSlot slot : tasks.running()) {
-            committed.putAll(slot.committed);
-        }
-        return committed;
     }
 
     private static boolean isBeyondRetry(RuntimeException error) {
@@ -475,8 +364,7 @@ public final class StreamThread implements Runnable {
             ProducerSession open = session;
             try {
                 if (open != null && failedInRebalance == null) {
-                    commit(open);
-                    tables.onCommit(open.delivered, true);
+                    committer.commitBeforeClosing(open);
                 }
             } catch (RebalanceInProgressException e) {
                 LOG.debug("Offsets not taken during a rebalance: thread={}", number, e);

@@ -33,8 +33,7 @@ public final class KafkaTopology {
         if (renamed.isEmpty()) {
             return;
         }
-        KafkaTopics before = topics;
-        topics = before.withNames(renamed);
+        topics = topics.withNames(renamed);
         var changelogs = (Map<String, String>) KafkaInternals.field(builder, "storeToChangelogTopic");
         var stores = (Map<String, String>) KafkaInternals.field(builder, "changelogTopicToStore");
         changelogs.replaceAll((store, name) -> renamed.getOrDefault(name, name));

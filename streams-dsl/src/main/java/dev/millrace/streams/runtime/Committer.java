@@ -1,0 +1,167 @@
+package dev.millrace.streams.runtime;
+
+import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.process.StreamTask;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Commits the work of one thread: flushes the stores, commits output and offsets, then writes checkpoints. The stream thread only. */
+final class Committer {
+    private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
+
+    private final Engine engine;
+    private final Clock clock;
+    private final Consumer<byte[], byte[]> consumer;
+    private final TaskSlots tasks;
+    private final LocalTables tables;
+    private final RepartitionPurge purge;
+    private final Runnable onProgress;
+    private final long flushMsMax;
+
+    private boolean flushing;
+    private long committedAtMs;
+
+    Committer(Engine engine, Consumer<byte[], byte[]> consumer, Admin admin, TaskSlots tasks, LocalTables tables, Runnable onProgress) {
+        this.engine = engine;
+        this.clock = engine.clock;
+        this.consumer = consumer;
+        this.tasks = tasks;
+        this.tables = tables;
+        this.purge = new RepartitionPurge(
+                engine.topics.repartitionTopics(),
+                engine.settings.purgeIntervalMs(),
+                records -> admin.deleteRecords(records).all());
+        this.onProgress = onProgress;
+        this.flushMsMax = engine.clients.maxPollIntervalMs() / 2;
+        this.committedAtMs = clock.nowMs();
+    }
+
+    long untilDueMs() {
+        return Math.max(0, engine.settings.commitIntervalMs() - (clock.nowMs() - committedAtMs));
+    }
+
+    /** Returns whether a commit has begun to flush the stores. No record may be processed until it is done. */
+    boolean isFlushing() {
+        return flushing;
+    }
+
+    /** Forgets a commit that has begun, after its tasks were dropped. */
+    void reset() {
+        flushing = false;
+    }
+
+    /** Commits and writes all checkpoints, before tasks close. */
+    void commitBeforeClosing(ProducerSession open) {
+        commit(open);
+        tables.onCommit(open.delivered, true);
+    }
+
+    /** Commits if a commit is due. A flush that takes longer than the time continues with the next call. */
+    void maybeCommit(ProducerSession open, long timeMs) {
+        long nowMs = clock.nowMs();
+        boolean requested = flushing
+                || tables.memoryIsUsedUp()
+                || tasks.runningTasks().stream().anyMatch(task -> task.graph().commitRequested());
+        if (!requested && untilDueMs() > 0) {
+            return;
+        }
+        flushing = !flush(timeMs);
+        if (flushing) {
+            return;
+        }
+        committedAtMs = nowMs;
+        try {
+            commit(open);
+            tables.onCommit(open.delivered, false);
+            if (purge.due(nowMs)) {
+                purge.purge(nowMs, committed());
+            }
+        } catch (RebalanceInProgressException e) {
+            // The next poll finishes the rebalance; until then the group accepts no offsets.
+            LOG.debug("Commit put off", e);
+        }
+    }
+
+    /** Flushes the stores. Operators downstream may be slow, so this can take several steps. */
+    private boolean flush(long timeMs) {
+        long deadlineMs = clock.nowMs() + timeMs;
+        for (StreamTask task : tasks.runningTasks()) {
+            if (!task.flush(() -> clock.roughlyNowMs() >= deadlineMs)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void commit(ProducerSession open) {
+        if (!flush(flushMsMax)) {
+            throw new DeliveryException(
+                    "Results that had gathered could not all be processed in time",
+                    new IllegalStateException("More than " + flushMsMax + " ms were needed"));
+        }
+        tables.requireIntact();
+        Map<TopicPartition, OffsetAndMetadata> offsets = progress(false);
+        if (offsets.isEmpty() && open.hasUncommitted()) {
+            // Output of a timer. Only with offsets does the broker refuse the commit of a thread that has lost its
+            // tasks.
+            offsets = progress(true);
+        }
+        if (offsets.isEmpty() && !open.hasUncommitted()) {
+            return;
+        }
+        if (engine.settings.exactlyOnce()) {
+            open.commitTransaction(offsets, consumer.groupMetadata());
+        } else {
+            open.flush();
+            consumer.commitSync(offsets);
+        }
+        for (TaskSlot slot : tasks.running()) {
+            for (TopicPartition partition : slot.partitions) {
+                OffsetAndMetadata offset = offsets.get(partition);
+                if (offset != null) {
+                    slot.committed.put(partition, offset.offset());
+                }
+            }
+        }
+        onProgress.run();
+        engine.counters().commits.increment();
+    }
+
+    /**
+     * Returns the offsets that have moved since the last commit. For a partition without waiting records that is the
+     * consumer's position, which includes transaction markers, so that no lag remains.
+     */
+    private Map<TopicPartition, OffsetAndMetadata> progress(boolean withUnmoved) {
+        var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (TaskSlot slot : tasks.running()) {
+            StreamTask task = slot.task();
+            for (TopicPartition partition : slot.partitions) {
+                long waiting = task.firstWaitingOffset(partition);
+                long offset = waiting >= 0 ? waiting : consumer.position(partition);
+                Long committed = slot.committed.get(partition);
+                if (withUnmoved || committed == null || committed != offset) {
+                    String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
+                    offsets.put(partition, new OffsetAndMetadata(offset, metadata));
+                }
+            }
+        }
+        return offsets;
+    }
+
+    Map<TopicPartition, Long> committed() {
+        var committed = new HashMap<TopicPartition, Long>();
+        for (TaskSlot slot : tasks.running()) {
+            committed.putAll(slot.committed);
+        }
+        return committed;
+    }
+
+}
