@@ -1,5 +1,6 @@
 package dev.millrace.streams;
 
+import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.InternalTopics;
@@ -36,6 +37,10 @@ public final class StreamsApplication implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamsApplication.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
+    static {
+        Preloading.start();
+    }
 
     private final Settings settings;
     private final Supervisor supervisor;

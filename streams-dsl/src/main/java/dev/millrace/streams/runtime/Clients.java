@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import org.apache.kafka.clients.CommonClientConfigs;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
@@ -25,6 +26,12 @@ public final class Clients {
     private static final long TRANSACTION_TIMEOUT_MS = 10_000;
     /** The default of Kafka's consumer. */
     private static final long MAX_POLL_INTERVAL_MS = 300_000;
+
+    /** A producer sleeps this long whenever it has looked up a coordinator, which a start does twice. Kafka's default is 100. */
+    private static final long RETRY_BACKOFF_MS = 20;
+
+    /** A partition that is resumed waits for the running fetch of the others. Kafka's default is 500. */
+    private static final int FETCH_WAIT_MS_MAX = 100;
 
     final GroupView group;
     private final Settings settings;
@@ -141,6 +148,7 @@ public final class Clients {
     private Map<String, Object> consumer(String ownPrefix) {
         Map<String, Object> config = given(ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5000);
+        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS_MAX);
         config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -170,6 +178,7 @@ public final class Clients {
      */
     private Map<String, Object> given(Set<String> clientKeys, String... prefixes) {
         var config = new HashMap<String, Object>();
+        config.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         settings.given().forEach((key, value) -> {
             if (clientKeys.contains(key)) {
                 config.put(key, value);

@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka;
 
+import dev.millrace.streams.runtime.Preloading;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication;
@@ -50,6 +51,10 @@ import org.jspecify.annotations.Nullable;
 public final class MillraceStreams extends KafkaStreams {
 
     private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
+
+    static {
+        Preloading.start();
+    }
 
     private final KafkaFrontEnd frontEnd;
     private final StreamsApplication application;
