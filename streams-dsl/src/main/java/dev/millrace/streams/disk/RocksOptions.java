@@ -1,5 +1,12 @@
 package dev.millrace.streams.disk;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.rocksdb.NativeLibraryLoader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.apache.kafka.common.utils.Utils;
 import dev.millrace.streams.errors.StreamsException;
 import java.io.IOException;
 import org.rocksdb.BlockBasedTableConfig;
@@ -17,6 +24,7 @@ import org.rocksdb.WriteBufferManager;
 /** The options that the RocksDB databases of an instance share, with one cache for blocks, indexes, filters and write buffers. */
 final class RocksOptions implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RocksOptions.class);
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int CACHE_SHARD_BITS = 2;
     private static final double INDEX_SHARE = 0.5;
@@ -68,9 +76,12 @@ final class RocksOptions implements AutoCloseable {
     }
 
     /** Unpacks and loads the native library, once per JVM. */
-    static void loadLibrary() {
+    static synchronized void loadLibrary() {
+        if (RocksDB.rocksdbVersion() != null) {
+            return;
+        }
         try {
-            org.rocksdb.NativeLibraryLoader.getInstance().loadLibrary(System.getenv("ROCKSDB_SHAREDLIB_DIR"));
+            unpackAndLoad();
         } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
             throw new StreamsException(
                     "RocksDB's native library can't be loaded (" + e
@@ -78,6 +89,19 @@ final class RocksOptions implements AutoCloseable {
                     e);
         }
         RocksDB.loadLibrary();
+    }
+
+    /** Deletes the file once it is loaded. RocksDB does so at the JVM's exit, which leaves a copy behind after each kill. */
+    private static void unpackAndLoad() throws IOException {
+        String parent = System.getenv("ROCKSDB_SHAREDLIB_DIR");
+        Path folder = Files.createTempDirectory(
+                Path.of(parent == null || parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent), "millrace-rocksdb");
+        try {
+            NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+        } finally {
+            // Windows refuses to delete a loaded library.
+            Utils.swallow(LOG, Level.DEBUG, "RocksDB's library stays in " + folder, () -> Utils.delete(folder.toFile()));
+        }
     }
 
     @Override
