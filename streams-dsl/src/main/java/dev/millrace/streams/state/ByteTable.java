@@ -26,8 +26,17 @@ public final class ByteTable {
     private final boolean cachesReads;
     private Map<Slot, Slot> slots = new HashMap<>();
     private List<Slot> changed = new ArrayList<>();
-    /** Built by the first scan after a checkpoint: most tables are never scanned. */
+    /** Built by the first scan, and kept across checkpoints while scans go on: most tables are never scanned. */
     private @Nullable SortedChanges sorted;
+
+    /**
+     * From this key on, {@link #sorted} has all rows, so that scans need no storage. Keys of windows begin with their segment of time, which
+     * puts the partners of a join here.
+     */
+    private byte[] residentFrom = KeyRange.ALL.from();
+
+    private long residentBytes;
+    private boolean scanned;
 
     private byte[] floor = KeyRange.ALL.from();
     private long slotBytes;
@@ -112,11 +121,28 @@ public final class ByteTable {
             return () -> null;
         }
         if (sorted == null) {
+            residentFrom = afterStoredKeys();
             var built = new SortedChanges();
             changed.forEach(slot -> index(built, slot));
             sorted = built;
         }
-        return new MergedCursor(storage.scan(range, forward), sorted.scan(range, forward), forward);
+        scanned = true;
+        if (isResident(range.from())) {
+            return sorted.scan(range, forward);
+        }
+        KeyRange stored = range.endsBefore(residentFrom) ? range : new KeyRange(range.from(), residentFrom);
+        return new MergedCursor(storage.scan(stored, forward), sorted.scan(range, forward), forward);
+    }
+
+    private byte[] afterStoredKeys() {
+        try (Cursor backward = storage.scan(KeyRange.ALL, false)) {
+            Row last = backward.next();
+            return last == null ? KeyRange.ALL.from() : Arrays.copyOf(last.key(), last.key().length + 1);
+        }
+    }
+
+    private boolean isResident(byte[] key) {
+        return Arrays.compareUnsigned(key, residentFrom) >= 0;
     }
 
     /** Lets the next checkpoint delete all lower keys. The store must not use them again. */
@@ -134,7 +160,7 @@ public final class ByteTable {
 
     /** Returns an estimate of the heap that changes and cached rows take, including the owner's. The task's thread only. */
     public synchronized long heapBytes() {
-        return slotBytes + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES) + owner.cachedBytes();
+        return slotBytes + residentBytes + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES) + owner.cachedBytes();
     }
 
     /**
@@ -167,7 +193,14 @@ public final class ByteTable {
             changed.forEach(this::markStored);
         }
         changed = new ArrayList<>();
-        sorted = null;
+        if (sorted != null && scanned && cachesReads && !evict) {
+            sorted.removeBelow(isResident(floor) ? floor : residentFrom);
+            residentBytes = sorted.heapBytes();
+        } else {
+            sorted = null;
+            residentBytes = 0;
+        }
+        scanned = false;
     }
 
     /** Keeps a row only if its key has been looked up. Joins, for one, read by scans alone. */
@@ -183,7 +216,7 @@ public final class ByteTable {
 
     /** Leaves out deletions that hide nothing: a queue or a growing session would make each scan step over all of them. */
     private void index(SortedChanges index, Slot slot) {
-        if (slot.value == null && !isStored(slot)) {
+        if (slot.value == null && (!isStored(slot) || isResident(slot.key))) {
             index.remove(slot.key);
         } else {
             index.put(slot.key, slot.value);

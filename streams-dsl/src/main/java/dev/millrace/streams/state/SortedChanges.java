@@ -11,10 +11,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SortedChanges {
 
+    /** The heap of a node and of the headers of its arrays. */
+    private static final int ROW_BYTES = 80;
+
     private final AtomicInteger openCursors = new AtomicInteger();
     private @Nullable Node root;
     private long version;
     private long insertions;
+    private long heapBytes;
 
     private static final class Node {
         final byte[] key;
@@ -46,6 +50,16 @@ final class SortedChanges {
         root = without(root, key);
     }
 
+    /** Forgets the changes of all lower keys. */
+    void removeBelow(byte[] key) {
+        root = from(root, key);
+    }
+
+    /** Returns an estimate of the heap that nodes, keys and values take. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
     /** Returns the changes of a range, including deletions. */
     Cursor scan(KeyRange range, boolean forward) {
         version++;
@@ -55,11 +69,13 @@ final class SortedChanges {
 
     private Node insert(@Nullable Node tree, byte[] key, byte @Nullable [] value) {
         if (tree == null) {
+            heapBytes += rowBytes(key, value);
             return new Node(key, value, nextPriority(), version);
         }
         Node node = writable(tree);
         int order = Arrays.compareUnsigned(key, node.key);
         if (order == 0) {
+            heapBytes += rowBytes(key, value) - rowBytes(key, node.value);
             node.value = value;
             return node;
         }
@@ -85,6 +101,7 @@ final class SortedChanges {
         }
         int order = Arrays.compareUnsigned(key, tree.key);
         if (order == 0) {
+            heapBytes -= rowBytes(key, tree.value);
             return join(tree.left, tree.right);
         }
         Node node = writable(tree);
@@ -94,6 +111,27 @@ final class SortedChanges {
             node.right = without(node.right, key);
         }
         return node;
+    }
+
+    private @Nullable Node from(@Nullable Node tree, byte[] key) {
+        if (tree == null) {
+            return null;
+        }
+        if (Arrays.compareUnsigned(tree.key, key) < 0) {
+            heapBytes -= rowBytes(tree.key, tree.value) + treeBytes(tree.left);
+            return from(tree.right, key);
+        }
+        Node node = writable(tree);
+        node.left = from(node.left, key);
+        return node;
+    }
+
+    private static long treeBytes(@Nullable Node tree) {
+        return tree == null ? 0 : rowBytes(tree.key, tree.value) + treeBytes(tree.left) + treeBytes(tree.right);
+    }
+
+    private static long rowBytes(byte[] key, byte @Nullable [] value) {
+        return (long) ROW_BYTES + key.length + (value == null ? 0 : value.length);
     }
 
     private @Nullable Node join(@Nullable Node low, @Nullable Node high) {
