@@ -96,6 +96,11 @@ public final class DiskStorage implements TableStorage {
     }
 
     @Override
+    public synchronized boolean isOnHeap() {
+        return rows.isOnHeap();
+    }
+
+    @Override
     public synchronized long estimatedRows() {
         requireOpen();
         try {

@@ -94,11 +94,16 @@ final class InputQueue {
     }
 
     private ConsumerRecord<byte[], byte[]> take() {
-        if (next == batch.size()) {
+        if (batch.isEmpty()) {
             batch = batches.remove();
-            next = 0;
         }
         waiting--;
-        return batch.get(next++);
+        ConsumerRecord<byte[], byte[]> record = batch.get(next++);
+        if (next == batch.size()) {
+            // Processed records must not stay reachable until the partition's next turn.
+            batch = List.of();
+            next = 0;
+        }
+        return record;
     }
 }

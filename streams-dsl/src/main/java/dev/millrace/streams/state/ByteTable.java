@@ -186,7 +186,7 @@ public final class ByteTable {
         }
         rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
         storage.write(rows, floor, checkpoint);
-        if (evict || !cachesReads) {
+        if (evict || !cachesReads || storage.isOnHeap()) {
             slots = new HashMap<>();
             slotBytes = 0;
         } else {

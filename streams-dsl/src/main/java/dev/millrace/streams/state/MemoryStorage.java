@@ -65,6 +65,11 @@ public final class MemoryStorage implements TableStorage {
     }
 
     @Override
+    public boolean isOnHeap() {
+        return true;
+    }
+
+    @Override
     public long estimatedRows() {
         return rows.count;
     }

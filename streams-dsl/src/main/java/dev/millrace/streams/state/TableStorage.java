@@ -19,6 +19,11 @@ public interface TableStorage extends AutoCloseable {
 
     long estimatedRows();
 
+    /** Returns whether all rows are on the heap, so that a cache would hold them twice. */
+    default boolean isOnHeap() {
+        return false;
+    }
+
     /**
      * Applies changes and their checkpoint. After a crash, all of them are present or none.
      *

@@ -43,6 +43,7 @@ final class TaskStores implements StateManager {
     final NativeSteps nativeSteps;
 
     private final TaskId task;
+    private final RecordCaches caches;
     private final NodeEnvironment environment;
     private final Map<String, String> changelogTopics;
     private final Map<String, StateStore> global = new HashMap<>();
@@ -55,6 +56,7 @@ final class TaskStores implements StateManager {
 
     TaskStores(TaskId task, NodeEnvironment environment, ProcessorTopology nodes, boolean ownsGlobalStores) {
         this.task = task;
+        this.caches = new RecordCaches(task, environment.cache());
         this.nativeSteps = new NativeSteps(nodes, environment.topology().config());
         this.environment = environment;
         this.changelogTopics = nodes.storeToChangelogTopic();
@@ -66,9 +68,11 @@ final class TaskStores implements StateManager {
 
     /** Puts the stores on the engine's tables, as far as their kinds allow. A changelog identifies a table, so it can't serve two. */
     void moveTo(Tables tables) {
-        own.values().stream()
-                .filter(store -> Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1)
-                .forEach(store -> StoreReplacement.apply(store, tables));
+        for (StateStore store : own.values()) {
+            if (Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1 && StoreReplacement.apply(store, tables)) {
+                caches.add(store);
+            }
+        }
     }
 
     Map<String, StateStore> all() {
@@ -112,6 +116,7 @@ final class TaskStores implements StateManager {
                 store.commit(Map.of());
             }
         }
+        caches.trim();
     }
 
     @Override

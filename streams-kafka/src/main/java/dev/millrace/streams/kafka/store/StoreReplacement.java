@@ -20,8 +20,8 @@ public final class StoreReplacement {
 
     private StoreReplacement() {}
 
-    /** Puts a newly built store on one of the tables, before its {@code init}. Other kinds of stores stay as they are. */
-    public static void apply(StateStore root, Tables tables) {
+    /** Puts a newly built store on one of the tables, before its {@code init}. Other kinds of stores stay as they are, with the result false. */
+    public static boolean apply(StateStore root, Tables tables) {
         var wrappers = new ArrayList<StateStore>();
         StateStore outer = root;
         for (String field = innerField(outer); field != null; field = innerField(outer)) {
@@ -30,10 +30,11 @@ public final class StoreReplacement {
             StateStore replacement = replacement(inner, wrappers, tables);
             if (replacement != null) {
                 KafkaInternals.setField(outer, field, replacement);
-                return;
+                return true;
             }
             outer = inner;
         }
+        return false;
     }
 
     private static @Nullable String innerField(StateStore store) {

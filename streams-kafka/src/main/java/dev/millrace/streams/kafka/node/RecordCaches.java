@@ -1,0 +1,56 @@
+package dev.millrace.streams.kafka.node;
+
+import org.apache.kafka.streams.state.internals.MeteredKeyValueStore;
+import org.apache.kafka.streams.state.internals.MeteredWindowStore;
+import org.apache.kafka.streams.state.internals.MeteredSessionStore;
+import dev.millrace.streams.kafka.plan.KafkaInternals;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.TaskId;
+import org.apache.kafka.streams.state.internals.CachedStateStore;
+import org.apache.kafka.streams.state.internals.ThreadCache;
+
+/**
+ * Empties Kafka's record caches of the stores on tables after a commit. A flushed entry keeps its input record and takes several times its
+ * counted size, and the table caches the same row. The task's thread only.
+ */
+final class RecordCaches {
+    /** A cache with a few hot keys is cheaper to keep than to fill again. */
+    private static final int ENTRIES_KEPT_MAX = 1024;
+
+    private final List<StateStore> stores = new ArrayList<>();
+    private final TaskId task;
+    private final Map<?, ?> byNamespace;
+
+    RecordCaches(TaskId task, ThreadCache cache) {
+        this.task = task;
+        this.byNamespace = (Map<?, ?>) KafkaInternals.field(cache, "caches");
+    }
+
+    void add(StateStore store) {
+        if (store instanceof MeteredKeyValueStore || store instanceof MeteredWindowStore || store instanceof MeteredSessionStore) {
+ stores.add(store);
+}
+    }
+
+    void trim() {
+        for (StateStore store : stores) {
+            Object cache = byNamespace.get(ThreadCache.nameSpaceFromTaskIdAndStore(task.toString(), store.name()));
+            // A processor downstream may have written during the flush, and an iterator reads entries as it goes.
+            if (cache != null
+                    && store instanceof CachedStateStore<?, ?> cached
+                    && ((Map<?, ?>) KafkaInternals.field(cache, "cache")).size() > ENTRIES_KEPT_MAX
+                    && isEmpty(cache, "dirtyKeys")
+                    && isEmpty(store, "openIterators")) {
+                cached.clearCache();
+            }
+        }
+    }
+
+    private static boolean isEmpty(Object owner, String field) {
+        return ((Collection<?>) KafkaInternals.field(owner, field)).isEmpty();
+    }
+}
