@@ -31,6 +31,10 @@ class RestartBench {
     private static final int KILLS = Integer.getInteger("bench.kills", 3);
     private static final String ENGINES = System.getProperty("bench.engines", "OWN_DSL,KAFKA_TOPOLOGY,KAFKA_STREAMS");
     private static final String JVM_OPTIONS = System.getProperty("bench.jvm", "-Xmx1g");
+
+    /** Adds restarts with a class data archive, or from Java 25 on an AOT cache. Needs a {@code bench.classpath} of jars. */
+    private static final boolean ARCHIVE = Boolean.getBoolean("bench.archive");
+
     private static final byte[] ONE = ByteBuffer.allocate(Long.BYTES).putLong(1).array();
     private static final int UPDATES = 200_000;
     private static final int PARTITIONS = 4;
@@ -57,9 +61,10 @@ class RestartBench {
         private final String engine;
         private final String in;
         private final String changelog;
-        private final ProcessBuilder launcher;
+        private final List<String> arguments;
         private final KafkaProducer<String, byte[]> producer;
         private final KafkaConsumer<String, String> results;
+        private final Random random = new Random(1);
         private Process process;
         private int probes;
 
@@ -73,10 +78,7 @@ class RestartBench {
                             .configs(Map.of("cleanup.policy", "compact"))))
                     .all()
                     .get();
-            var command = new ArrayList<>(List.of(JVM_OPTIONS.split(" ")));
-            command.add(
-                    0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(List.of(
+            arguments = List.of(
                     "-Djava.io.tmpdir=" + folder,
                     "-cp",
                     System.getProperty("bench.classpath", System.getProperty("java.class.path")),
@@ -85,11 +87,7 @@ class RestartBench {
                     cluster.bootstrap,
                     in,
                     out,
-                    folder.resolve(engine).toString()));
-            launcher = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(
-                            Path.of("target", "restart-" + engine + ".log").toFile());
+                    folder.resolve(engine).toString());
             producer = new KafkaProducer<>(
                     Map.of("bootstrap.servers", cluster.bootstrap, "batch.size", 1 << 17),
                     new StringSerializer(),
@@ -110,14 +108,29 @@ class RestartBench {
         void measure() throws IOException {
             send(changelog, IntStream.range(0, KEYS));
             send(in, IntStream.empty());
-            launch("no local state");
-            var random = new Random(1);
-            for (int kill = 1; kill <= KILLS; kill++) {
+            launch("no local state", JVM_OPTIONS);
+            restarts("restart", JVM_OPTIONS, KILLS);
+            if (ARCHIVE) {
+                Path file = folder.resolve(engine + ".archive");
+                boolean aot = Runtime.version().feature() >= 25;
+                restarts("training", JVM_OPTIONS + (aot ? " -XX:AOTCacheOutput=" : " -XX:ArchiveClassesAtExit=") + file, 1);
+                process.getOutputStream().close();
+                process.onExit().join();
+                assertThat(file).exists();
+                String options = JVM_OPTIONS + (aot ? " -XX:AOTCache=" : " -XX:SharedArchiveFile=") + file;
+                send(in, IntStream.empty());
+                launch("after training", options);
+                restarts("with archive", options, KILLS);
+            }
+        }
+
+        private void restarts(String purpose, String options, int count) throws IOException {
+            for (int kill = 1; kill <= count; kill++) {
                 send(in, random.ints(UPDATES, 0, KEYS));
                 awaitProbes();
                 kill();
                 send(in, IntStream.empty());
-                launch("restart " + kill);
+                launch(purpose + " " + kill, options);
             }
         }
 
@@ -131,7 +144,14 @@ class RestartBench {
             probes++;
         }
 
-        private void launch(String purpose) throws IOException {
+        private void launch(String purpose, String options) throws IOException {
+            var command = new ArrayList<String>();
+            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.addAll(List.of(options.split(" ")));
+            command.addAll(arguments);
+            ProcessBuilder launcher = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(Path.of("target", "restart-" + engine + ".log").toFile());
             long startNs = System.nanoTime();
             process = launcher.start();
             awaitProbes();
