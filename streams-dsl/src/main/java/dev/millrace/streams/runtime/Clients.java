@@ -33,6 +33,9 @@ public final class Clients {
     /** A partition that is resumed waits for the running fetch of the others. Kafka's default is 500. */
     private static final int FETCH_WAIT_MS_MAX = 100;
 
+    /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
+    private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
+
     final GroupView group;
     private final Settings settings;
     private final TopicLayout topics;
@@ -56,6 +59,7 @@ public final class Clients {
 
     Consumer<byte[], byte[]> mainConsumer(int thread, Membership membership) {
         Map<String, Object> config = consumer(KnownKeys.MAIN_CONSUMER_PREFIX);
+        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS_MAX);
         config.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(thread + "-consumer"));
         config.put(ConsumerConfig.GROUP_ID_CONFIG, settings.applicationId());
@@ -99,6 +103,7 @@ public final class Clients {
 
     Consumer<byte[], byte[]> restoreConsumer(int thread) {
         Map<String, Object> config = consumer(KnownKeys.RESTORE_CONSUMER_PREFIX);
+        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, RESTORE_FETCH_WAIT_MS_MAX);
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(thread + "-restore-consumer"));
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         config.remove(ConsumerConfig.GROUP_ID_CONFIG);
@@ -148,7 +153,6 @@ public final class Clients {
     private Map<String, Object> consumer(String ownPrefix) {
         Map<String, Object> config = given(ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1000);
-        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS_MAX);
         config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
