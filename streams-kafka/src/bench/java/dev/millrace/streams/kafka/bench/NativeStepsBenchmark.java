@@ -45,9 +45,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bench")
 class NativeStepsBenchmark {
 
-    private static final int RECORDS = 300_000;
+    private static final int RECORDS = 100_000;
     private static final int RECORDS_PER_COMMIT = 20_000;
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 7;
+
+    /** An odd factor, so that distinct numbers stay distinct. */
+    private static final int SCRAMBLE = 0x9E3779B9;
+
     private static final TopicPartition INPUT = new TopicPartition("in", 0);
 
     @TempDir
@@ -59,7 +63,8 @@ class NativeStepsBenchmark {
         compare("filter, map, flatMap", 1_000, stream -> stream.filter((key, value) -> true)
                 .map(KeyValue::pair)
                 .flatMapValues(value -> List.of(value)));
-        for (int keys : new int[] {1_000, 1_000_000}) {
+        compare("the same in one node", 1_000, stream -> stream.flatMap((key, value) -> List.of(KeyValue.pair(key, value))));
+        for (int keys : new int[] {1_000, RECORDS}) {
             compare("count", keys, stream -> stream.groupByKey().count().toStream());
             compare("windowed count", keys, stream -> stream.groupByKey()
                     .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
@@ -79,8 +84,8 @@ class NativeStepsBenchmark {
                         TimestampType.CREATE_TIME,
                         0,
                         0,
-                        Utils.utf8("key" + random.nextInt(keys)),
-                        Utils.utf8("value"),
+                        Utils.utf8("key" + (keys == RECORDS ? i * SCRAMBLE : random.nextInt(keys))),
+                        Utils.utf8(i % 20 == 0 ? "row" : "value"),
                         new RecordHeaders(),
                         Optional.<Integer>empty()))
                 .toList();

@@ -55,6 +55,11 @@ final class NativeAggregate implements Processor<Object, Object, Object, Object>
 
     private static final int ENTRY_BYTES = 256;
 
+    // Combining costs more than it saves if hardly any key repeats. The step then writes through for a while.
+    private static final int SAMPLE_UPDATES = 4096;
+    private static final int COMBINED_PERCENT_MIN = 5;
+    private static final int WRITE_THROUGH_UPDATES = 16 * SAMPLE_UPDATES;
+
     /** Their values can't change, and come back from bytes as they were. */
     private static final Set<Class<?>> PLAIN_SERIALIZERS = Set.of(
             StringSerializer.class,
@@ -81,6 +86,9 @@ final class NativeAggregate implements Processor<Object, Object, Object, Object>
     private @Nullable InternalProcessorContext<Object, Object> context;
 
     private long pendingBytes;
+    private long sampled;
+    private long combined;
+    private int writeThroughLeft;
     private long streamTimeMs = ConsumerRecord.NO_TIMESTAMP;
 
     NativeAggregate(Processor<Object, Object, Object, Object> original, Aggregation aggregation, StateStore store) {
@@ -141,8 +149,15 @@ final class NativeAggregate implements Processor<Object, Object, Object, Object>
         ValueAndTimestamp<Object> before = last != null ? last.aggregate() : read(slot);
         Object value = aggregation.fold().apply(record.key(), record.value(), ValueAndTimestamp.getValueOrNull(before));
         long timestampMs = before == null ? record.timestamp() : Math.max(record.timestamp(), before.timestamp());
+        if (writeThroughLeft > 0) {
+            writeThroughLeft--;
+            write(slot, ValueAndTimestamp.make(value, timestampMs));
+            return;
+        }
+        sampled++;
         var next = new Update(ValueAndTimestamp.make(value, timestampMs), cause);
         if (last != null) {
+            combined++;
             pending.remove(slot);
             pendingBytes -= bytes(last);
         }
@@ -174,6 +189,11 @@ final class NativeAggregate implements Processor<Object, Object, Object, Object>
             } finally {
                 task.setRecordContext(outer);
             }
+        }
+        if (sampled >= SAMPLE_UPDATES) {
+            writeThroughLeft = combined * 100 < sampled * COMBINED_PERCENT_MIN ? WRITE_THROUGH_UPDATES : 0;
+            sampled = 0;
+            combined = 0;
         }
     }
 

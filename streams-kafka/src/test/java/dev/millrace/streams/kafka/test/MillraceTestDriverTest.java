@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka.test;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -101,6 +102,34 @@ class MillraceTestDriverTest {
         in.pipeToPartition(1, new TestRecord<>("a", "x"));
 
         assertThat(out.readValuesToList()).containsExactly(1L, 1L);
+    }
+
+    @Test
+    void counts_exactly_when_keys_repeat_only_after_a_commit() {
+        startCountingValues(1);
+        driver.setAutoCommit(false);
+        List<String> keys = IntStream.range(0, 5_000).mapToObj(Integer::toString).toList();
+
+        for (long round = 1; round <= 3; round++) {
+            in.pipeValueList(keys);
+            driver.commit();
+
+            assertThat(out.readValuesToList()).hasSameSizeAs(keys).containsOnly(round);
+        }
+    }
+
+    @Test
+    void an_open_iterator_keeps_its_cached_rows_across_a_commit() {
+        builder.table("in", Materialized.as("rows"));
+        start(1);
+        driver.setAutoCommit(false);
+        IntStream.range(0, 2_000).forEach(key -> in.pipeInput("key" + key, "value"));
+
+        try (var rows = driver.stores(0).getKeyValueStore("rows").all()) {
+            driver.commit();
+
+            assertThat(rows).toIterable().hasSize(2_000);
+        }
     }
 
     @Test
