@@ -97,6 +97,31 @@ class StateDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {ROOMY, TIGHT})
+    void scans_follow_a_moving_range_of_keys_in_bounded_memory(long heapBytes) {
+        var random = new Random(heapBytes);
+        var model = new TreeMap<String, String>();
+        try (DiskStorage storage = directory(heapBytes).open("log", TASK)) {
+            var table = new ByteTable(storage, new Owner());
+            for (int floor = 1000; floor < 4000; floor++) {
+                table.discardBelow(bytes("" + floor));
+                String key = "" + (floor + random.nextInt(100));
+                String value = random.nextInt(3) == 0 ? null : "v" + floor;
+                table.put(bytes(key), bytes(value));
+                model.compute(key, (same, before) -> value);
+                String from = "" + (floor + random.nextInt(100));
+                Cursor snapshot = table.scan(KeyRange.closed(bytes(from), null), true);
+                if (floor % 30 == 0) {
+                    table.checkpoint(Uuid.ZERO_UUID, floor, 0, floor % 600 == 0);
+                }
+
+                assertThat(read(snapshot)).hasToString(model.tailMap(from).entrySet().toString());
+                assertThat(table.heapBytes()).isBetween(0L, 15_000L);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {ROOMY, TIGHT})
     void a_checkpoint_deletes_the_rows_below_the_floor(long heapBytes) {
         try (DiskStorage storage = filled(directory(heapBytes))) {
             var table = new ByteTable(storage, new Owner());
