@@ -109,8 +109,8 @@ class RestartBench {
             send(changelog, IntStream.range(0, KEYS));
             send(in, IntStream.empty());
             launch("no local state", JVM_OPTIONS);
-            restarts("restart", JVM_OPTIONS, KILLS);
-            if (ARCHIVE) {
+            restarts("restart", JVM_OPTIONS, ARCHIVE ? 1 : KILLS);
+            if (ARCHIVE && !engine.equals("KAFKA_STREAMS")) {
                 Path file = folder.resolve(engine + ".archive");
                 boolean aot = Runtime.version().feature() >= 25;
                 restarts("training", JVM_OPTIONS + (aot ? " -XX:AOTCacheOutput=" : " -XX:ArchiveClassesAtExit=") + file, 1);
@@ -126,8 +126,10 @@ class RestartBench {
 
         private void restarts(String purpose, String options, int count) throws IOException {
             for (int kill = 1; kill <= count; kill++) {
+                long startNs = System.nanoTime();
                 send(in, random.ints(UPDATES, 0, KEYS));
                 awaitProbes();
+                System.out.printf("%-15s %-18s %6.2f s%n", engine, "updates", (System.nanoTime() - startNs) / 1e9);
                 kill();
                 send(in, IntStream.empty());
                 launch(purpose + " " + kill, options);
