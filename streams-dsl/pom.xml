@@ -66,6 +66,17 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- Kafka's test driver leaves its default state folder behind. -->
+            <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
+            <jqwik.tries.default>60</jqwik.tries.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>

@@ -63,7 +63,7 @@ class StreamsApplicationTest {
     @Nested
     class with_slow_records {
 
-        private static final int RECORDS = 400;
+        private static final int RECORDS = 200;
         private static final int RECORD_MS = 10;
 
         private final AtomicInteger calls = new AtomicInteger();

@@ -150,9 +150,8 @@ class ExactlyOnceTest {
             var release = new CountDownLatch(1);
             var seen = new AtomicBoolean();
             Map<String, Object> impatient = Map.of(
-                    "consumer.max.poll.interval.ms", 3_000,
+                    "consumer.max.poll.interval.ms", 2_000,
                     "consumer.session.timeout.ms", 6_000,
-                    "consumer.heartbeat.interval.ms", 500,
                     "producer.transaction.timeout.ms", 4_000);
             StreamsApplication zombie = job.instance("zombie", impatient, (key, word) -> {
                 if (seen.getAndSet(true) && hangs.compareAndSet(false, true)) {

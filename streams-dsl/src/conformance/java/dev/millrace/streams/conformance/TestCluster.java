@@ -147,6 +147,7 @@ public final class TestCluster implements AutoCloseable {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", bootstrap);
         config.put("isolation.level", "read_committed");
+        config.put("fetch.max.wait.ms", 20);
         config.put("auto.offset.reset", "earliest");
         var records = new ArrayList<ConsumerRecord<String, Long>>();
         try (var consumer = new KafkaConsumer<>(

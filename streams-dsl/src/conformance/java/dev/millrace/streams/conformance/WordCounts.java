@@ -68,6 +68,7 @@ public final class WordCounts {
         all.put("commit.interval.ms", 50);
         all.put("state.dir", cluster.folder(name).toString());
         all.put("producer.linger.ms", 5);
+        all.put("heartbeat.interval.ms", 100);
         all.putAll(settings);
         return new StreamsApplication(topology(in, out, onWord), all);
     }

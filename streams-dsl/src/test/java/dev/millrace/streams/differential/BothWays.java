@@ -64,6 +64,7 @@ final class BothWays {
         settings.put("bootstrap.servers", "none:0");
         settings.put("statestore.cache.max.bytes", "0");
         settings.put("default.dsl.store", "in_memory");
+        settings.put("metric.reporters", "");
         try (var driver = new TopologyTestDriver(theirs(), settings, Instant.EPOCH)) {
             var in = driver.createInputTopic(
                     "in", Serdes.String().serializer(), Serdes.Integer().serializer());

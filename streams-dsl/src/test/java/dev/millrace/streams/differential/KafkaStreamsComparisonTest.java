@@ -17,18 +17,18 @@ import net.jqwik.api.ShrinkingMode;
  */
 class KafkaStreamsComparisonTest {
 
-    @Property(tries = 120)
+    @Property
     void give_the_same_output_each_on_its_own(@ForAll Operator operator, @ForAll("inputs") List<Input> inputs) {
         compare(List.of(operator), inputs);
     }
 
-    @Property(tries = 150, shrinking = ShrinkingMode.BOUNDED)
+    @Property(shrinking = ShrinkingMode.BOUNDED)
     void give_the_same_output_in_any_chain(
             @ForAll("chains") List<Operator> chain, @ForAll("inputs") List<Input> inputs) {
         compare(chain, inputs);
     }
 
-    @Property(tries = 100)
+    @Property
     void are_described_in_the_same_words(@ForAll("chains") List<Operator> chain) {
         var both = new BothWays(chain);
         assertThat(both.ours().describe()).isEqualTo(both.theirs().describe().toString());

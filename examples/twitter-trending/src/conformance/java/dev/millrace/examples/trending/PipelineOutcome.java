@@ -54,6 +54,8 @@ final class PipelineOutcome {
                 bootstrapServers,
                 "isolation.level",
                 "read_committed",
+                "fetch.max.wait.ms",
+                20,
                 "enable.metrics.push",
                 false);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {

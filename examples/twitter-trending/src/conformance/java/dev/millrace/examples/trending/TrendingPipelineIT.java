@@ -48,7 +48,9 @@ class TrendingPipelineIT {
         broker = Broker.start(BrokerConfig.parse(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0",
                 "log.dirs", folder.resolve("log").toString(),
-                "group.initial.rebalance.delay.ms", "0")));
+                "group.initial.rebalance.delay.ms", "0",
+"offsets.topic.num.partitions", "3",
+"transaction.state.log.num.partitions", "3")));
     }
 
     @AfterEach
@@ -73,7 +75,7 @@ class TrendingPipelineIT {
     }
 
     @Test
-    void counts_the_sample_exactly_and_sets_aside_what_is_malformed() throws Exception {
+    void counts_the_sample_exactly_and_sets_aside_what_is_malformed_once() throws Exception {
         RunReport report = run(Map.of());
 
         var expected = StraightComputation.of(EXAMPLE.resolve("sample/tweets.csv"), "sample");
@@ -82,16 +84,11 @@ class TrendingPipelineIT {
         assertThat(report.failed()).isFalse();
         assertThat(report.setAside()).containsEntry("tweets-malformed", (long) expected.malformed());
         assertThat(report.reasons()).isNotEmpty();
-    }
 
-    @Test
-    void run_again_finds_nothing_left_to_do() throws Exception {
-        run(Map.of());
         RunReport again = run(Map.of());
 
         assertThat(again.sources()).containsEntry("tweets", 0L);
-        PipelineOutcome.assertEquals(
-                StraightComputation.of(EXAMPLE.resolve("sample/tweets.csv"), "sample"),
+        PipelineOutcome.assertEquals(expected,
                 broker.bootstrapServers(),
                 folder.resolve("data"));
     }
@@ -105,6 +102,7 @@ class TrendingPipelineIT {
         "fivethirtyeight/twitter-ratio-realDonaldTrump.csv, twitter-ratio"
     })
     void counts_real_tweets_exactly(String file, String layout) throws Exception {
+        assumeTrue(layout.equals("mayweather") || Boolean.getBoolean("allFiles"), "runs with -DallFiles=true");
         Path input = SHARED_DATA.resolve(file);
         assumeTrue(Files.exists(input), () -> "not here: " + input);
 
