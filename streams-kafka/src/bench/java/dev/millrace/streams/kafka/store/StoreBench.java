@@ -81,13 +81,16 @@ class StoreBench {
 
     private <S extends StateStore> void compare(
             String name, int keys, StoreBuilder<S> builder, Operation<S> operation) {
+        if (!name.equals(System.getProperty("bench.only", name))) {
+ return;
+}
         builder.withLoggingDisabled();
         assertThat(run(name, keys, builder, operation, true)).isEqualTo(run(name, keys, builder, operation, false));
     }
 
     private <S extends StateStore> long run(
             String name, int keys, StoreBuilder<S> builder, Operation<S> operation, boolean ours) {
-        StateSettings defaults = StateSettings.parse(Map.of());
+        StateSettings defaults = StateSettings.parse(Utils.propsToMap(System.getProperties()));
         var budget =
                 new MemoryBudget(defaults.memoryBytesMax(), Runtime.getRuntime().maxMemory());
         var random = new Random(1);
