@@ -1,6 +1,5 @@
 package dev.millrace.streams;
 
-import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.InternalTopics;
@@ -10,6 +9,7 @@ import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.InputProgress;
 import dev.millrace.streams.runtime.LocalState;
+import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.ProcessIdentity;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.ThreadStatus;

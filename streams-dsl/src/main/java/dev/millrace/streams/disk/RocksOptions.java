@@ -1,14 +1,10 @@
 package dev.millrace.streams.disk;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.rocksdb.NativeLibraryLoader;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
-import org.apache.kafka.common.utils.Utils;
 import dev.millrace.streams.errors.StreamsException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.common.utils.Utils;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompactionOptionsUniversal;
@@ -17,9 +13,13 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** The options that the RocksDB databases of an instance share, with one cache for blocks, indexes, filters and write buffers. */
 final class RocksOptions implements AutoCloseable {
@@ -95,12 +95,14 @@ final class RocksOptions implements AutoCloseable {
     private static void unpackAndLoad() throws IOException {
         String parent = System.getenv("ROCKSDB_SHAREDLIB_DIR");
         Path folder = Files.createTempDirectory(
-                Path.of(parent == null || parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent), "millrace-rocksdb");
+                Path.of(parent == null || parent.isEmpty() ? System.getProperty("java.io.tmpdir") : parent),
+                "millrace-rocksdb");
         try {
             NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
         } finally {
             // Windows refuses to delete a loaded library.
-            Utils.swallow(LOG, Level.DEBUG, "RocksDB's library stays in " + folder, () -> Utils.delete(folder.toFile()));
+            Utils.swallow(
+                    LOG, Level.DEBUG, "RocksDB's library stays in " + folder, () -> Utils.delete(folder.toFile()));
         }
     }
 

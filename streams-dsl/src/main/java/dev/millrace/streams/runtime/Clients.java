@@ -1,6 +1,5 @@
 package dev.millrace.streams.runtime;
 
-import org.apache.kafka.clients.CommonClientConfigs;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.CloseOptions;

@@ -29,7 +29,13 @@ final class Committer {
     private boolean flushing;
     private long committedAtMs;
 
-    Committer(Engine engine, Consumer<byte[], byte[]> consumer, Admin admin, TaskSlots tasks, LocalTables tables, Runnable onProgress) {
+    Committer(
+            Engine engine,
+            Consumer<byte[], byte[]> consumer,
+            Admin admin,
+            TaskSlots tasks,
+            LocalTables tables,
+            Runnable onProgress) {
         this.engine = engine;
         this.clock = engine.clock;
         this.consumer = consumer;
@@ -163,5 +169,4 @@ final class Committer {
         }
         return committed;
     }
-
 }

@@ -8,7 +8,6 @@ import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskTurns;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -20,7 +19,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -196,7 +194,7 @@ public final class StreamThread implements Runnable {
                 restore();
                 process();
                 committer.maybeCommit(open, workMsMax());
-workLeft |= committer.isFlushing();
+                workLeft |= committer.isFlushing();
             }
             publish();
             if (status.allRunning()) {
@@ -325,7 +323,11 @@ workLeft |= committer.isFlushing();
 
     private void publish() {
         var next = new ThreadStatus(
-                joined, tasks.size(), tasks.running().size(), changelogs.remaining(), Map.copyOf(committer.committed()));
+                joined,
+                tasks.size(),
+                tasks.running().size(),
+                changelogs.remaining(),
+                Map.copyOf(committer.committed()));
         ThreadStatus before = status;
         status = next;
         if (next.allRunning() != before.allRunning()) {

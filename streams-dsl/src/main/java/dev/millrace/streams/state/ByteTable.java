@@ -160,7 +160,10 @@ public final class ByteTable {
 
     /** Returns an estimate of the heap that changes and cached rows take, including the owner's. The task's thread only. */
     public synchronized long heapBytes() {
-        return slotBytes + residentBytes + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES) + owner.cachedBytes();
+        return slotBytes
+                + residentBytes
+                + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES)
+                + owner.cachedBytes();
     }
 
     /**

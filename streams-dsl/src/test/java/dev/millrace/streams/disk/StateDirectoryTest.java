@@ -114,7 +114,8 @@ class StateDirectoryTest {
                     table.checkpoint(Uuid.ZERO_UUID, floor, 0, floor % 600 == 0);
                 }
 
-                assertThat(read(snapshot)).hasToString(model.tailMap(from).entrySet().toString());
+                assertThat(read(snapshot))
+                        .hasToString(model.tailMap(from).entrySet().toString());
                 assertThat(table.heapBytes()).isBetween(0L, 15_000L);
             }
         }

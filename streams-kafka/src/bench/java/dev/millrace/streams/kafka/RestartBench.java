@@ -113,7 +113,10 @@ class RestartBench {
             if (ARCHIVE && !engine.equals("KAFKA_STREAMS")) {
                 Path file = folder.resolve(engine + ".archive");
                 boolean aot = Runtime.version().feature() >= 25;
-                restarts("training", JVM_OPTIONS + (aot ? " -XX:AOTCacheOutput=" : " -XX:ArchiveClassesAtExit=") + file, 1);
+                restarts(
+                        "training",
+                        JVM_OPTIONS + (aot ? " -XX:AOTCacheOutput=" : " -XX:ArchiveClassesAtExit=") + file,
+                        1);
                 process.getOutputStream().close();
                 process.onExit().join();
                 assertThat(file).exists();
@@ -153,7 +156,8 @@ class RestartBench {
             command.addAll(arguments);
             ProcessBuilder launcher = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(Path.of("target", "restart-" + engine + ".log").toFile());
+                    .redirectOutput(
+                            Path.of("target", "restart-" + engine + ".log").toFile());
             long startNs = System.nanoTime();
             process = launcher.start();
             awaitProbes();

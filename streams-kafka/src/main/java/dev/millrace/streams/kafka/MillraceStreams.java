@@ -1,10 +1,10 @@
 package dev.millrace.streams.kafka;
 
-import dev.millrace.streams.runtime.Preloading;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
+import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.StreamThread;
 import java.time.Duration;
 import java.util.Collection;

@@ -8,7 +8,6 @@ import dev.millrace.streams.disk.StateDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
@@ -82,8 +81,8 @@ class StoreBench {
     private <S extends StateStore> void compare(
             String name, int keys, StoreBuilder<S> builder, Operation<S> operation) {
         if (!name.equals(System.getProperty("bench.only", name))) {
- return;
-}
+            return;
+        }
         builder.withLoggingDisabled();
         assertThat(run(name, keys, builder, operation, true)).isEqualTo(run(name, keys, builder, operation, false));
     }

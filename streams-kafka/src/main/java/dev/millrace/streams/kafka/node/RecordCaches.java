@@ -1,8 +1,5 @@
 package dev.millrace.streams.kafka.node;
 
-import org.apache.kafka.streams.state.internals.MeteredKeyValueStore;
-import org.apache.kafka.streams.state.internals.MeteredWindowStore;
-import org.apache.kafka.streams.state.internals.MeteredSessionStore;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +8,9 @@ import java.util.Map;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.state.internals.CachedStateStore;
+import org.apache.kafka.streams.state.internals.MeteredKeyValueStore;
+import org.apache.kafka.streams.state.internals.MeteredSessionStore;
+import org.apache.kafka.streams.state.internals.MeteredWindowStore;
 import org.apache.kafka.streams.state.internals.ThreadCache;
 
 /**
@@ -31,9 +31,11 @@ final class RecordCaches {
     }
 
     void add(StateStore store) {
-        if (store instanceof MeteredKeyValueStore || store instanceof MeteredWindowStore || store instanceof MeteredSessionStore) {
- stores.add(store);
-}
+        if (store instanceof MeteredKeyValueStore
+                || store instanceof MeteredWindowStore
+                || store instanceof MeteredSessionStore) {
+            stores.add(store);
+        }
     }
 
     void trim() {

@@ -69,7 +69,8 @@ final class TaskStores implements StateManager {
     /** Puts the stores on the engine's tables, as far as their kinds allow. A changelog identifies a table, so it can't serve two. */
     void moveTo(Tables tables) {
         for (StateStore store : own.values()) {
-            if (Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1 && StoreReplacement.apply(store, tables)) {
+            if (Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1
+                    && StoreReplacement.apply(store, tables)) {
                 caches.add(store);
             }
         }

@@ -1,6 +1,5 @@
 package dev.millrace.streams.kafka.test;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.Serdes;
@@ -108,7 +108,8 @@ class MillraceTestDriverTest {
     void counts_exactly_when_keys_repeat_only_after_a_commit() {
         startCountingValues(1);
         driver.setAutoCommit(false);
-        List<String> keys = IntStream.range(0, 5_000).mapToObj(Integer::toString).toList();
+        List<String> keys =
+                IntStream.range(0, 5_000).mapToObj(Integer::toString).toList();
 
         for (long round = 1; round <= 3; round++) {
             in.pipeValueList(keys);
