@@ -32,7 +32,8 @@ class TrendingPipelineIT {
 
     private static final Path EXAMPLE = Path.of("").toAbsolutePath();
     private static final Path HOME = EXAMPLE.resolve("../..").normalize();
-    private static final Path SHARED_DATA = HOME.resolve("../shared/data").normalize();
+    private static final Path SHARED_DATA = EXAMPLE.resolve(System.getProperty("tweets", "../../../shared/data"))
+            .normalize();
 
     @TempDir
     Path folder;
@@ -46,11 +47,16 @@ class TrendingPipelineIT {
                 "millrace.plugin.path",
                 HOME.resolve("connectors/csv/target/plugins") + "," + HOME.resolve("connectors/jdbc/target/plugins"));
         broker = Broker.start(BrokerConfig.parse(Map.of(
-                "listeners", "PLAINTEXT://127.0.0.1:0",
-                "log.dirs", folder.resolve("log").toString(),
-                "group.initial.rebalance.delay.ms", "0",
-"offsets.topic.num.partitions", "3",
-"transaction.state.log.num.partitions", "3")));
+                "listeners",
+                "PLAINTEXT://127.0.0.1:0",
+                "log.dirs",
+                folder.resolve("log").toString(),
+                "group.initial.rebalance.delay.ms",
+                "0",
+                "offsets.topic.num.partitions",
+                "3",
+                "transaction.state.log.num.partitions",
+                "3")));
     }
 
     @AfterEach
@@ -88,9 +94,7 @@ class TrendingPipelineIT {
         RunReport again = run(Map.of());
 
         assertThat(again.sources()).containsEntry("tweets", 0L);
-        PipelineOutcome.assertEquals(expected,
-                broker.bootstrapServers(),
-                folder.resolve("data"));
+        PipelineOutcome.assertEquals(expected, broker.bootstrapServers(), folder.resolve("data"));
     }
 
     @ParameterizedTest
