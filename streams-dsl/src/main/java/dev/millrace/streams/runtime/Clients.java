@@ -27,7 +27,10 @@ public final class Clients {
     /** The default of Kafka's consumer. */
     private static final long MAX_POLL_INTERVAL_MS = 300_000;
 
-    /** A producer sleeps this long whenever it has looked up a coordinator, which a start does twice. Kafka's default is 100. */
+    /**
+     * A producer sleeps this long whenever it has looked up a coordinator, which a start does twice. The admin client keeps Kafka's default of
+     * 100: with less, it floods the log while no broker answers.
+     */
     private static final long RETRY_BACKOFF_MS = 20;
 
     /** A partition that is resumed waits for the running fetch of the others. Kafka's default is 500. */
@@ -133,6 +136,7 @@ public final class Clients {
 
     Producer<byte[], byte[]> producer(int thread) {
         Map<String, Object> config = given(ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
+        config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
         config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(thread + "-producer"));
@@ -152,6 +156,7 @@ public final class Clients {
 
     private Map<String, Object> consumer(String ownPrefix) {
         Map<String, Object> config = given(ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
+        config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1000);
         config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
@@ -182,7 +187,6 @@ public final class Clients {
      */
     private Map<String, Object> given(Set<String> clientKeys, String... prefixes) {
         var config = new HashMap<String, Object>();
-        config.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         settings.given().forEach((key, value) -> {
             if (clientKeys.contains(key)) {
                 config.put(key, value);
