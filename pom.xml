@@ -54,7 +54,6 @@
     <jdbi.version>3.55.0</jdbi.version>
     <!-- The client of a major release works with servers of that release and the next. -->
     <elasticsearch-java.version>8.19.12</elasticsearch-java.version>
-    <hikaricp.version>7.1.0</hikaricp.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-text.version>1.14.0</commons-text.version>
     <jsoup.version>1.24.1</jsoup.version>
@@ -299,11 +298,6 @@
         <groupId>org.jdbi</groupId>
         <artifactId>jdbi3-core</artifactId>
         <version>${jdbi.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.zaxxer</groupId>
-        <artifactId>HikariCP</artifactId>
-        <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
         <groupId>co.elastic.clients</groupId>
