@@ -1,6 +1,7 @@
 package dev.millrace.broker.log;
 
 import dev.millrace.broker.log.batch.AppendOrigin;
+import dev.millrace.broker.log.batch.BatchHeader;
 import dev.millrace.broker.log.batch.RecordErrors;
 import dev.millrace.broker.log.compaction.CleanerCheckpoint;
 import dev.millrace.broker.log.compaction.DirtyRange;
@@ -323,6 +324,15 @@ public final class PartitionLog implements AutoCloseable {
     /** Returns whether the log can check this producer's sequence numbers. Loop only. */
     public boolean knowsProducer(long producerId) {
         return state.producers.isKnown(producerId);
+    }
+
+    /** Returns whether a client's batch continues a sequence whose earlier batches the log does not know. Loop only. */
+    public boolean continuesUnknownSequence(ByteBuffer batch) {
+        int at = batch.position();
+        return batch.remaining() >= BatchHeader.RECORDS_AT
+                && BatchHeader.baseSequence(batch, at) > 0
+                && BatchHeader.producerId(batch, at) != BatchHeader.NO_PRODUCER_ID
+                && !knowsProducer(BatchHeader.producerId(batch, at));
     }
 
     /** Returns whether the log already contains this sequence number of the producer's current epoch. Loop only. */

@@ -24,6 +24,10 @@ public interface Loop extends Executor {
     /** Runs the task on this loop once {@link #nowMs} has reached {@code deadlineMs}. Any thread. */
     Timer schedule(long deadlineMs, Runnable task);
 
+    default Timer scheduleIn(long delayMs, Runnable task) {
+        return schedule(nowMs() + delayMs, task);
+    }
+
     /** Returns milliseconds since the epoch. All code on this loop uses this clock. */
     long nowMs();
 

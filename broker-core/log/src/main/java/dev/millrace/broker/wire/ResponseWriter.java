@@ -11,6 +11,7 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
 
 /**
  * Builds a response frame. Fields and small log slices go to a single buffer, which is allocated once in its final
@@ -97,6 +98,8 @@ final class ResponseWriter implements Writable {
             add(slice);
         } else if (records instanceof MemoryRecords inMemory) {
             add(Unpooled.wrappedBuffer(inMemory.buffer()));
+        } else if (records instanceof UnalignedMemoryRecords ofSnapshot) {
+            add(Unpooled.wrappedBuffer(ofSnapshot.buffer()));
         } else {
             throw new IllegalArgumentException("records of an unsupported type: " + records.getClass());
         }
