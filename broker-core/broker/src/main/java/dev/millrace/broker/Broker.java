@@ -1,49 +1,40 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.coordination.CoordinatorTopics;
-import dev.millrace.broker.coordination.transaction.TransactionVerifier;
-import dev.millrace.broker.coordinator.InternalTopics;
+import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.file.FileDisk;
+import dev.millrace.broker.membership.NodeIdentity;
+import dev.millrace.broker.membership.QuorumDiscovery;
 import dev.millrace.broker.metadata.ClusterMetadata;
-import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.metadata.command.RegisterBroker;
 import dev.millrace.broker.metadata.controller.Controller;
 import dev.millrace.broker.metadata.controller.Policies;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.quorum.MetadataDirectory;
 import dev.millrace.broker.metadata.quorum.SingleNodeMetadataLog;
 import dev.millrace.broker.network.NetworkServer;
-import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.quota.ClientQuotas;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
-import dev.millrace.broker.request.BrokerContext;
-import dev.millrace.broker.request.topic.AutoTopicCreation;
 import dev.millrace.broker.statemachine.Loop;
-import dev.millrace.broker.thread.DiskPool;
 import dev.millrace.broker.thread.FatalErrorHandler;
 import dev.millrace.broker.thread.ProcessHalt;
-import dev.millrace.broker.thread.ThreadLoop;
-import dev.millrace.broker.thread.WallClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,10 +58,12 @@ public final class Broker implements AutoCloseable {
     private final ClientQuotas quotas;
     private final MetricsReporters reporters;
     private final Policies policies;
-    private final String clusterId;
-    private final Uuid metadataDirectory;
+    private final NetworkServer network;
     private final List<Endpoint> advertised;
-    private @Nullable ClusterMetadata metadata;
+    private final DataDirectories directories;
+    private final NodeThreads threads;
+    private final NodeEnvironment environment;
+    private final Supplier<ClusterImage> image;
 
     private Broker(BrokerConfig config, FatalErrorHandler fatal) {
         this.config = config;
@@ -80,15 +73,23 @@ public final class Broker implements AutoCloseable {
             this.reporters = register(new MetricsReporters(config));
             this.policies = register(new OperatorPolicies(config)).policies();
             // Bind the ports first: a port in use is the most common error, and nothing has been changed yet.
-            NetworkServer network = register(new NetworkServer(config.network(), quotas, fatal));
+            this.network = register(new NetworkServer(config.network(), quotas, fatal));
             this.advertised = config.listeners().advertisedFor(network.bind());
-            DataDirectories directories =
-                    register(new DataDirectories(config.directories(), config.metadataLogDir(), config.nodeId()));
-            this.clusterId = directories.clusterId();
-            this.metadataDirectory = directories.metadataDirectoryId();
-            ApiHandlers table = startServices(network, directories.unusable());
-            register(network::drain);
-            network.start(table);
+            this.directories = register(new DataDirectories(config.directories(), config.metadataLogDir()));
+            this.threads = register(new NodeThreads(config.diskThreads(), fatal));
+            this.environment = new NodeEnvironment(
+                    threads::newLoop,
+                    config.partitionLoops(),
+                    threads.newLoop("metadata"),
+                    threads.diskPool,
+                    new FileDisk(config.metadataLogDir()),
+                    config.logDirs().stream().<Disk>map(FileDisk::new).toList(),
+                    Uuid::randomUuid,
+                    failure::complete);
+            this.image = config.cluster() == null ? startStandalone() : startInCluster();
+        } catch (IOException | UncheckedIOException e) {
+            close();
+            throw unreadable(e);
         } catch (RuntimeException | Error e) {
             close();
             throw e;
@@ -96,7 +97,8 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Starts a broker and returns once it serves requests. An {@link Error} that leaves its state in doubt halts the
+     * Starts a broker and returns once it serves requests. In a cluster that takes a majority of the controllers; an interrupt
+     * ends the wait. An {@link Error} that leaves its state in doubt halts the
      * process.
      *
      * @throws ConfigException with a one-line message for the user, for example when a port or a data directory is in
@@ -104,8 +106,23 @@ public final class Broker implements AutoCloseable {
      * @throws KafkaException when the data can't be read; the message names the file
      */
     public static Broker start(BrokerConfig config) {
-        config.notices().forEach(LOG::warn);
-        return new Broker(config, ProcessHalt.ofThisProcess());
+        BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config)
+                ? BrokerConfig.parseForCluster(config.configured())
+                : config;
+        effective.notices().forEach(LOG::warn);
+        return new Broker(effective, ProcessHalt.ofThisProcess());
+    }
+
+    private static boolean hasJoinedQuorum(BrokerConfig config) {
+        try {
+            return MetadataDirectory.hasJoinedQuorum(new FileDisk(config.metadataLogDir()));
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static KafkaException unreadable(Exception cause) {
+        return new KafkaException("Can't read the data: " + cause.getMessage(), cause);
     }
 
     private <T extends AutoCloseable> T register(T part) {
@@ -113,95 +130,95 @@ public final class Broker implements AutoCloseable {
         return part;
     }
 
-    private ApiHandlers startServices(NetworkServer network, Map<Path, ConfigException> unusable) {
-        WallClock clock = new WallClock();
-        ThreadLoop metadataLoop = register(new ThreadLoop("millrace-metadata", clock, fatal));
-        List<Loop> partitionLoops = new ArrayList<>();
-        for (int i = 0; i < config.partitionLoops(); i++) {
-            partitionLoops.add(register(new ThreadLoop("millrace-partition-" + i, clock, fatal)));
-        }
-        DiskPool diskPool = register(new DiskPool(config.diskThreads(), fatal));
-        try {
-            return startServices(network, unusable, metadataLoop, partitionLoops, diskPool);
-        } catch (IOException e) {
-            throw new KafkaException("Can't read the data: " + e.getMessage(), e);
-        }
+    private void onClose(Supplier<CompletableFuture<?>> step) {
+        register(() -> step.get().get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS));
     }
 
-    private ApiHandlers startServices(
-            NetworkServer network,
-            Map<Path, ConfigException> unusable,
-            ThreadLoop metadataLoop,
-            List<Loop> partitionLoops,
-            DiskPool diskPool)
-            throws IOException {
+    private Supplier<ClusterImage> startStandalone() throws IOException {
+        String clusterId = directories.claim(directories.clusterId(), config.nodeId());
+        Loop loop = environment.metadataLoop();
         SingleNodeMetadataLog metadataLog =
-                SingleNodeMetadataLog.open(new FileDisk(config.metadataLogDir()), metadataLoop, diskPool);
-        register(() -> closeOn(metadataLoop, metadataLog));
+                SingleNodeMetadataLog.open(environment.metadataDisk(), loop, threads.diskPool);
+        onClose(() -> closeOn(loop, metadataLog));
         Controller controller =
                 new Controller(ClusterImage.empty(clusterId), config.controllerSettings(), Uuid::randomUuid, policies);
-        ClusterMetadata metadata = new ClusterMetadata(metadataLoop, metadataLog, controller);
-        this.metadata = metadata;
+        ClusterMetadata metadata = new ClusterMetadata(loop, metadataLog, controller);
+        metadata.onLogFailure(
+                cause -> environment.failForDirectory(config.metadataLogDir().toString(), cause.toString()));
+        BrokerServices services = new BrokerServices(config, environment, metadata, null);
+        prepare(services);
+        onClose(services::close);
+        services.partitions.start();
+        start(metadata, loop);
+        reporters.start(clusterId, threads.diskPool);
+        register(network::drain);
+        network.start(new ApiHandlers(
+                services.handlers(directories.metadataDirectoryId(), quotas, reporters),
+                new FinalizedFeatures(metadata::image)));
+        return metadata::image;
+    }
 
-        metadata.onLogFailure(cause -> fail(config.metadataLogDir().toString(), cause.toString()));
+    private Supplier<ClusterImage> startInCluster() throws IOException {
+        QuorumEntry entry =
+                new QuorumEntry(config, environment, register(network.newClient("millrace-node-" + config.nodeId())));
+        List<Endpoint> controllerEndpoints = openControllerListeners(entry);
+        QuorumDiscovery.Outcome found = await(entry.discover(directories.clusterId()));
+        String clusterId = directories.claim(found.clusterId(), config.nodeId());
+        QuorumNode node = new QuorumNode(
+                entry,
+                found,
+                new NodeIdentity(
+                        clusterId,
+                        Uuid.randomUuid(),
+                        directories.metadataDirectoryId(),
+                        directories.ids(config.logDirs()),
+                        config.rack(),
+                        entry.settings.broker() ? advertised : List.of(),
+                        controllerEndpoints));
+        register(node::closeController);
+        onClose(node.raft::stop);
+        reporters.start(clusterId, threads.diskPool);
+        CompletableFuture<Void> active =
+                entry.settings.broker() ? startBrokerRole(node) : CompletableFuture.completedFuture(null);
+        await(CompletableFuture.allOf(node.start(policies), active));
+        return node.images::image;
+    }
 
-        List<FileDisk> disks = config.logDirs().stream().map(FileDisk::new).toList();
-        Partitions partitions =
-                new Partitions(config.partitionSettings(), List.copyOf(disks), partitionLoops, diskPool);
-        partitions.onLogDirFailure((logDir, alive) -> {
-            if (alive.isEmpty() || logDir.equals(config.metadataLogDir().toString())) {
-                fail(logDir, "its disk has failed");
-            }
-        });
-        for (FileDisk disk : disks) {
-            ConfigException cause = unusable.get(disk.root());
-            if (cause != null) {
-                partitions.failLogDir(disk, cause);
-            }
+    private List<Endpoint> openControllerListeners(QuorumEntry entry) {
+        Listeners listeners = config.controllerListeners();
+        if (listeners == null) {
+            return List.of();
         }
+        boolean separate = entry.settings.broker();
+        NetworkServer server =
+                separate ? register(new NetworkServer(config.controllerNetwork(), config.quotas(), fatal)) : network;
+        List<Endpoint> endpoints = separate ? listeners.advertisedFor(server.bind()) : advertised;
+        register(server::drain);
+        server.start(entry.controllerHandlers());
+        return endpoints;
+    }
+
+    private CompletableFuture<Void> startBrokerRole(QuorumNode node) {
+        ClusterBroker broker = new ClusterBroker(node);
+        prepare(broker.services);
+        ApiHandlers table = broker.handlers(quotas, reporters);
+        onClose(broker::close);
+        register(network::drain);
+        onClose(broker::handOver);
+        return broker.start(() -> network.start(table));
+    }
+
+    /** Takes the unusable log directories out of service, and connects the dynamic settings. */
+    private void prepare(BrokerServices services) {
+        Map<Path, ConfigException> unusable = directories.unusable();
         if (unusable.keySet().containsAll(config.logDirs())) {
             throw new ConfigException("None of log.dirs can be used: "
                     + unusable.values().stream().map(Throwable::getMessage).collect(Collectors.joining("; ")));
         }
-        register(() -> close(partitions));
-        List<CreateTopics.NewTopic> internalTopics = config.internalTopics();
-        InternalTopics coordinatorTopics = new CoordinatorTopics(metadata, internalTopics, partitions::isOffline);
-        GroupCoordinator groups = new GroupCoordinator(config.groupConfig(), metadata, coordinatorTopics, diskPool);
-        TransactionCoordinator transactions =
-                new TransactionCoordinator(config, metadata, metadataLoop, partitions, coordinatorTopics, diskPool);
-        metadata.subscribe(partitions);
-        metadata.subscribe(new DynamicSettings(config, network, quotas, partitions, diskPool));
-        groups.follow(partitions);
-        transactions.follow(partitions);
-        partitions.start();
-        start(metadata, metadataLoop);
-
-        BrokerContext context = new BrokerContext(
-                config.nodeId(),
-                metadata,
-                metadataDirectory,
-                partitions,
-                config.all(),
-                config.fetchBytesMax(),
-                diskPool,
-                metadataLoop::nowMs,
-                Uuid::randomUuid,
-                new JavaLoggers(),
-                quotas);
-        reporters.start(clusterId, diskPool);
-        AutoTopicCreation autoCreation = new AutoTopicCreation(metadata, config.autoCreateTopics(), internalTopics);
-        TransactionVerifier verifier = transactions.verifier();
-        List<ApiHandler<?, ?>> handlers =
-                BrokerApis.handlers(context, autoCreation, coordinatorTopics, verifier, reporters);
-        handlers.addAll(groups.handlers(partitions, verifier));
-        handlers.addAll(transactions.handlers());
-        return new ApiHandlers(handlers, new FinalizedFeatures(metadata::image));
-    }
-
-    /** Reports a failure that the broker can't survive: the last log directory, or the one with the metadata log. */
-    private void fail(String logDir, String cause) {
-        failure.complete("log.dirs=" + logDir + ": the broker can't run without this directory (" + cause
-                + "). Repair or replace its disk, then restart the broker");
+        unusable.forEach((path, cause) -> services.partitions.failLogDir(
+                environment.logDirs().get(config.logDirs().indexOf(path)), cause));
+        services.metadata.subscribe(
+                new DynamicSettings(config, network, quotas, services.partitions, threads.diskPool));
     }
 
     /**
@@ -231,10 +248,22 @@ public final class Broker implements AutoCloseable {
         join(registered);
     }
 
+    /** Waits for a step that depends on other nodes, unless this one fails first. */
+    private <T> T await(CompletableFuture<T> step) {
+        join(CompletableFuture.anyOf(step, failure));
+        if (failure.isDone()) {
+            throw new ConfigException(failure.join());
+        }
+        return step.join();
+    }
+
     private static void join(CompletableFuture<?> future) {
         try {
-            future.join();
-        } catch (CompletionException e) {
+            future.get();
+        } catch (InterruptedException e) {
+            // The flag stays cleared: it would break the file channels that closing has to flush.
+            throw new KafkaException("The start was interrupted", e);
+        } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof RuntimeException unchecked) {
                 throw unchecked;
@@ -243,13 +272,7 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private static void close(Partitions partitions) throws Exception {
-        CompletableFuture<Void> closed = new CompletableFuture<>();
-        partitions.close(() -> closed.complete(null));
-        closed.get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-    }
-
-    private static void closeOn(Loop loop, SingleNodeMetadataLog log) throws Exception {
+    private static CompletableFuture<Void> closeOn(Loop loop, SingleNodeMetadataLog log) {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         loop.execute(() -> {
             try {
@@ -259,7 +282,7 @@ public final class Broker implements AutoCloseable {
                 closed.completeExceptionally(e);
             }
         });
-        closed.get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        return closed;
     }
 
     /**
@@ -273,12 +296,12 @@ public final class Broker implements AutoCloseable {
     }
 
     public String clusterId() {
-        return clusterId;
+        return image.get().clusterId();
     }
 
     /** Returns whether the latest metadata that this broker has seen contains the topic. */
     public boolean hasTopic(String name) {
-        return Objects.requireNonNull(metadata).image().topic(name) != null;
+        return image.get().topic(name) != null;
     }
 
     /** Answers the requests in flight, flushes the logs and stops, within seconds. Idempotent. */

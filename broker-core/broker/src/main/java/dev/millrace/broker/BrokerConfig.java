@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.coordinator.group.GroupConfig;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Owns the parsed settings of a broker, under Kafka's names and with Kafka's meanings. Accepts the server.properties of
- * a single Apache Kafka KRaft node unchanged. Without any settings, one node stores its data under ./data and listens
+ * an Apache Kafka KRaft node unchanged. Without any settings, one node stores its data under ./data and listens
  * on localhost. Immutable; any thread.
  */
 public final class BrokerConfig {
@@ -64,6 +65,8 @@ public final class BrokerConfig {
 
     private final Settings settings;
     private final int nodeId;
+    private final @Nullable ClusterSettings cluster;
+    private final @Nullable Listeners controllerListeners;
     private final List<Path> logDirs;
     private final Listeners listeners;
     private final NetworkConfig network;
@@ -88,18 +91,28 @@ public final class BrokerConfig {
         return DEFAULTS;
     }
 
-    private BrokerConfig(Settings settings) {
+    private BrokerConfig(Settings settings, boolean inCluster) {
         this.settings = settings;
         this.nodeId = nodeId(settings);
-        requireSingleNode(settings, nodeId);
+        ClusterSettings cluster = inCluster ? ClusterSettings.of(settings, nodeId) : null;
+        this.cluster = cluster;
+        this.controllerListeners =
+                cluster != null && cluster.controller() ? Listeners.parseOfController(settings) : null;
         this.logDirs = logDirs(settings);
-        this.listeners = Listeners.parse(settings);
-        this.network = network(settings, listeners);
+        this.listeners = cluster == null || cluster.broker()
+                ? Listeners.parse(settings)
+                : Objects.requireNonNull(controllerListeners);
+        if (cluster != null && cluster.broker() && listeners.interBroker() == null) {
+            throw new ConfigException("inter.broker.listener.name is not set, and listeners has no "
+                    + cluster.interBrokerListener() + ": name the listener for other brokers");
+        }
+        this.network = network(settings, listeners, settings.intOf("num.network.threads"));
         this.metadataLogDir = metadataLogDir(settings, logDirs);
         CordonedLogDirs cordoned = cordonedLogDirs(settings, logDirs);
         this.controllerSettings = controller(settings, cordoned);
         this.partitionSettings = partitions(settings, nodeId, cordoned);
-        this.internalTopics = InternalTopicSpecifications.of(settings);
+        this.internalTopics =
+                InternalTopicSpecifications.of(settings, cluster == null ? 1 : cluster.internalReplicas());
         this.groupConfig = groups(settings);
         this.transactionConfig = transactions(settings);
         this.autoCreateTopics = settings.booleanOf("auto.create.topics.enable");
@@ -123,7 +136,34 @@ public final class BrokerConfig {
      *     value and the expected ones; or settings that contradict each other
      */
     public static BrokerConfig parse(Map<String, String> settings) {
-        return new BrokerConfig(new Settings(settings, DEFAULTS));
+        Settings parsed = new Settings(settings, DEFAULTS);
+        return ClusterSettings.describeCluster(parsed, nodeId(parsed))
+                ? parseForCluster(settings)
+                : new BrokerConfig(parsed, false);
+    }
+
+    /** Parses the settings of a node in a cluster, even if they list only this node. */
+    static BrokerConfig parseForCluster(Map<String, String> settings) {
+        Map<String, String> defaults = new HashMap<>(DEFAULTS);
+        defaults.putAll(ClusterSettings.DEFAULTS);
+        return new BrokerConfig(new Settings(settings, defaults), true);
+    }
+
+    /** Null for a standalone node. */
+    @Nullable
+    ClusterSettings cluster() {
+        return cluster;
+    }
+
+    /** Null unless the node is a controller in a cluster. */
+    @Nullable
+    Listeners controllerListeners() {
+        return controllerListeners;
+    }
+
+    /** Returns the settings of the controller's own server, which keeps busy clients from delaying elections and heartbeats. */
+    NetworkConfig controllerNetwork() {
+        return network(settings, Objects.requireNonNull(controllerListeners), 1);
     }
 
     /** Returns warnings for the operator, one line each, such as Kafka settings that have no effect here. */
@@ -261,14 +301,7 @@ public final class BrokerConfig {
 
     /** Returns the rate limit of all moves between log directories together. Only a dynamic setting can change it. */
     long moveBytesPerSecond(ClusterImage image) {
-        for (BrokerConfigLayers.Layer layer :
-                BrokerConfigLayers.of(image, nodeId, Map.of()).inOrder()) {
-            String value = layer.configs().get(BrokerConfigLayers.MOVE_BYTES_PER_SECOND);
-            if (value != null) {
-                return Long.parseLong(value.strip());
-            }
-        }
-        return Long.MAX_VALUE;
+        return BrokerConfigLayers.of(image, nodeId, Map.of()).rateLimit(BrokerConfigLayers.MOVE_BYTES_PER_SECOND);
     }
 
     private static int dynamic(String name, BrokerConfigLayers layers, int fixed) {
@@ -291,27 +324,6 @@ public final class BrokerConfig {
                     + settings.intOf("node.id") + "; remove broker.id or make them equal");
         }
         return brokerId;
-    }
-
-    private static void requireSingleNode(Settings settings, int nodeId) {
-        List<String> roles = settings.listOf("process.roles");
-        if (!roles.contains("broker") || !roles.contains("controller")) {
-            throw new ConfigException(
-                    "process.roles=" + String.join(",", roles)
-                            + ": expected both broker and controller; nodes with only one of these roles are not supported yet");
-        }
-        List<String> voters = settings.listOf("controller.quorum.voters");
-        List<String> servers = settings.listOf("controller.quorum.bootstrap.servers");
-        if (voters.size() > 1 || servers.size() > 1) {
-            throw new ConfigException(
-                    (voters.size() > 1 ? "controller.quorum.voters" : "controller.quorum.bootstrap.servers")
-                            + "=" + String.join(",", voters.size() > 1 ? voters : servers)
-                            + ": expected only this node; clusters of several nodes are not supported yet");
-        }
-        if (voters.size() == 1 && !voters.get(0).startsWith(nodeId + "@")) {
-            throw new ConfigException(
-                    "controller.quorum.voters=" + voters.get(0) + ": expected node.id " + nodeId + " before the @");
-        }
     }
 
     private static List<String> logDirNames(Settings settings) {
@@ -396,7 +408,7 @@ public final class BrokerConfig {
                         settings.intOf("log.cleaner.io.buffer.size") / sharing / CLEANER_BUFFERS));
     }
 
-    private static NetworkConfig network(Settings settings, Listeners listeners) {
+    private static NetworkConfig network(Settings settings, Listeners listeners, int threads) {
         int requestBytesMax = settings.intOf("socket.request.max.bytes");
         long queuedBytesMax = settings.longOf("queued.max.request.bytes");
         if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {
@@ -410,7 +422,7 @@ public final class BrokerConfig {
         }
         return new NetworkConfig(
                 listeners.bound(),
-                settings.intOf("num.network.threads"),
+                threads,
                 (int) Math.min(requestBytesMax, queuedBytesMax),
                 queuedBytesMax,
                 (int) Math.min(requestBytesMax, heapBytes / STRUCTURES_PART_OF_HEAP),

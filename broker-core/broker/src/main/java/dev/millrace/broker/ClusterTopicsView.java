@@ -1,17 +1,18 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.coordinator.group.ClusterTopics;
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.image.TopicImage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the cluster metadata to the view of topics that group coordinators need. */
-record ClusterTopicsView(ClusterMetadata metadata) implements ClusterTopics {
+record ClusterTopicsView(MetadataService metadata) implements ClusterTopics {
 
     /** The only group setting whose broker-wide default can change at run time (KIP-1263). */
     private static final String ASSIGNMENT_INTERVAL = "consumer.assignment.interval.ms";

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns the locks on all usable log.dirs and checks that they belong to one node of one cluster. The directory with the
@@ -20,21 +22,19 @@ final class DataDirectories implements AutoCloseable {
     private final Map<Path, DataDirectory> directories = new LinkedHashMap<>();
     private final Map<Path, ConfigException> unusable = new LinkedHashMap<>();
     private final Path metadataLogDir;
-    private final String clusterId;
+    private final Map<String, String> registered;
 
     /**
-     * Opens and locks the directories. Assigns new ones to this node; if all are new, creates a new cluster id.
+     * Opens and locks the directories.
      *
      * @param metadataLogDir the one directory that the broker can't run without
-     * @throws ConfigException when that directory is unusable, or when any directory is in use or belongs to another
-     *     node; releases all locks then
+     * @throws ConfigException when that directory is unusable, or when any directory is in use; releases all locks then
      */
-    DataDirectories(Collection<Path> paths, Path metadataLogDir, int nodeId) {
+    DataDirectories(Collection<Path> paths, Path metadataLogDir) {
         this.metadataLogDir = metadataLogDir;
         try {
             paths.forEach(this::open);
-            DataDirectory registry = Objects.requireNonNull(directories.get(metadataLogDir));
-            Map<String, String> registered = registry.registered();
+            registered = Objects.requireNonNull(directories.get(metadataLogDir)).registered();
             for (Path path : paths) {
                 String id = registered.get(path.toString());
                 DataDirectory directory = directories.get(path);
@@ -44,13 +44,7 @@ final class DataDirectories implements AutoCloseable {
                     unusable.put(path, emptied(path, id));
                 }
             }
-            this.clusterId = directories.values().stream()
-                    .map(DataDirectory::clusterId)
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElseGet(() -> Uuid.randomUuid().toString());
-            paths.forEach(path -> claim(path, nodeId));
-            register(registry, registered);
+
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -66,6 +60,21 @@ final class DataDirectories implements AutoCloseable {
         return id == null ? Uuid.ZERO_UUID : Uuid.fromString(id);
     }
 
+    /** Returns the ids of the usable ones among the directories, by path. */
+    Map<String, Uuid> ids(Collection<Path> paths) {
+        Map<String, Uuid> ids = new LinkedHashMap<>();
+        directories.forEach((path, directory) -> {
+            if (directory.id() == null) {
+                throw new ConfigException("log.dirs=" + path
+                        + ": its meta.properties has no directory.id. Start Apache Kafka 3.7 or later on it once");
+            }
+            if (paths.contains(path)) {
+                ids.put(path.toString(), Uuid.fromString(directory.id()));
+            }
+        });
+        return ids;
+    }
+
     private static ConfigException emptied(Path path, String id) {
         return new DataDirectory.UnusableException("log.dirs=" + path + ": is empty, but held directory.id=" + id
                 + " at the last start. Mount or restore it; to give up its records, start once without it");
@@ -79,7 +88,20 @@ final class DataDirectories implements AutoCloseable {
         }
     }
 
-    private void claim(Path path, int nodeId) {
+    /**
+     * Assigns the new directories to this node, and returns the cluster id.
+     *
+     * @param knownClusterId null to create a new one
+     * @throws ConfigException when a directory belongs to another node or cluster
+     */
+    String claim(@Nullable String knownClusterId, int nodeId) {
+        String clusterId = knownClusterId == null ? Uuid.randomUuid().toString() : knownClusterId;
+        List.copyOf(directories.keySet()).forEach(path -> claim(path, clusterId, nodeId));
+        register(Objects.requireNonNull(directories.get(metadataLogDir)));
+        return clusterId;
+    }
+
+    private void claim(Path path, String clusterId, int nodeId) {
         DataDirectory directory = directories.get(path);
         if (directory == null) {
             return;
@@ -100,7 +122,7 @@ final class DataDirectories implements AutoCloseable {
         unusable.put(path, cause);
     }
 
-    private void register(DataDirectory registry, Map<String, String> registered) {
+    private void register(DataDirectory registry) {
         Map<String, String> now = new TreeMap<>();
         directories.forEach((path, directory) -> {
             String id = directory.id();
@@ -125,8 +147,14 @@ final class DataDirectories implements AutoCloseable {
         }
     }
 
+    /** Returns null while all directories are new. */
+    @Nullable
     String clusterId() {
-        return clusterId;
+        return directories.values().stream()
+                .map(DataDirectory::clusterId)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the directories that the broker can't use, each with its cause. */

@@ -11,7 +11,7 @@ import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.coordinator.group.shard.GroupEventCodec;
 import dev.millrace.broker.coordinator.group.shard.GroupShard;
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
@@ -32,11 +32,11 @@ final class GroupCoordinator {
     private static final String TOPIC = Topic.GROUP_METADATA_TOPIC_NAME;
 
     private final CoordinatorRuntime<GroupCommand, GroupEvent> runtime;
-    private final ClusterMetadata metadata;
+    private final MetadataService metadata;
     private final InternalTopics topics;
     private final boolean consumerProtocolEnabled;
 
-    GroupCoordinator(GroupConfig config, ClusterMetadata metadata, InternalTopics topics, Executor diskPool) {
+    GroupCoordinator(GroupConfig config, MetadataService metadata, InternalTopics topics, Executor diskPool) {
         this.metadata = metadata;
         this.topics = topics;
         this.consumerProtocolEnabled = config.consumer().enabled();

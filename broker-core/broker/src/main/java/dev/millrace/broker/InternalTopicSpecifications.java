@@ -8,24 +8,22 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * Builds the specifications of the coordinators' internal topics. The replication factor defaults to 1: with Kafka's
- * default of 3 a single node could never create them.
+ * Builds the specifications of the coordinators' internal topics. The caller chooses the default replication factor: with Kafka's 3, a
+ * single node could never create them.
  */
 final class InternalTopicSpecifications {
 
-    private static final short DEFAULT_REPLICAS = 1;
-
     private InternalTopicSpecifications() {}
 
-    static List<CreateTopics.NewTopic> of(Settings settings) {
-        return List.of(consumerOffsets(settings), transactionState(settings));
+    static List<CreateTopics.NewTopic> of(Settings settings, short defaultReplicas) {
+        return List.of(consumerOffsets(settings, defaultReplicas), transactionState(settings, defaultReplicas));
     }
 
-    private static CreateTopics.NewTopic consumerOffsets(Settings settings) {
+    private static CreateTopics.NewTopic consumerOffsets(Settings settings, short defaultReplicas) {
         return CreateTopics.NewTopic.of(
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 settings.intOf("offsets.topic.num.partitions"),
-                replicas(settings, "offsets.topic.replication.factor"),
+                replicas(settings, defaultReplicas, "offsets.topic.replication.factor"),
                 Map.of(
                         TopicConfig.CLEANUP_POLICY_CONFIG,
                         TopicConfig.CLEANUP_POLICY_COMPACT,
@@ -35,8 +33,8 @@ final class InternalTopicSpecifications {
                         Integer.toString(settings.intOf("offsets.topic.segment.bytes"))));
     }
 
-    private static CreateTopics.NewTopic transactionState(Settings settings) {
-        short replicas = replicas(settings, "transaction.state.log.replication.factor");
+    private static CreateTopics.NewTopic transactionState(Settings settings, short defaultReplicas) {
+        short replicas = replicas(settings, defaultReplicas, "transaction.state.log.replication.factor");
         int minInsyncReplicas = settings.isSet("transaction.state.log.min.isr")
                 ? settings.intOf("transaction.state.log.min.isr")
                 : Math.min(settings.intOf("transaction.state.log.min.isr"), replicas);
@@ -57,7 +55,7 @@ final class InternalTopicSpecifications {
                         Integer.toString(settings.intOf("transaction.state.log.segment.bytes"))));
     }
 
-    private static short replicas(Settings settings, String key) {
-        return settings.isSet(key) ? settings.shortOf(key) : DEFAULT_REPLICAS;
+    private static short replicas(Settings settings, short defaultReplicas, String key) {
+        return settings.isSet(key) ? settings.shortOf(key) : defaultReplicas;
     }
 }

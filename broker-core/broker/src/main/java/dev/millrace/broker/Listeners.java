@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.Settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and checks the broker's listeners and advertised addresses from listeners, advertised.listeners,
- * listener.security.protocol.map and controller.listener.names. Accepts controller listeners but does not open them: on
- * a single node nothing connects to them.
+ * listener.security.protocol.map and controller.listener.names. A standalone node accepts controller listeners but does not open them.
  *
  * @param bound the listeners to open for clients
  * @param advertised the addresses for clients; empty to advertise the bound ones
@@ -35,7 +35,17 @@ record Listeners(
 
     private static final Pattern ADDRESS = Pattern.compile("([^:/]+)://\\[?([^\\]]*?)\\]?:(-?\\d+)");
 
+    /** Returns the listeners for clients. */
     static Listeners parse(Settings settings) {
+        return parse(settings, false);
+    }
+
+    /** Returns the controller listeners in place of those for clients. */
+    static Listeners parseOfController(Settings settings) {
+        return parse(settings, true);
+    }
+
+    private static Listeners parse(Settings settings, boolean controller) {
         List<String> ofController = settings.listOf("controller.listener.names").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
@@ -43,18 +53,24 @@ record Listeners(
         List<Endpoint> all = endpoints("listeners", settings, protocols);
         requireDistinctPorts(all);
         List<Endpoint> bound = all.stream()
-                .filter(endpoint -> !ofController.contains(endpoint.listener()))
+                .filter(endpoint -> ofController.contains(endpoint.listener()) == controller)
                 .toList();
+        if (controller
+                && bound.stream().noneMatch(endpoint -> endpoint.listener().equals(ofController.get(0)))) {
+            throw new ConfigException("listeners=" + String.join(",", settings.listOf("listeners"))
+                    + ": a controller needs its listener; add " + ofController.get(0)
+                    + "://HOST:9093, or set process.roles=broker");
+        }
         if (bound.isEmpty()) {
             throw new ConfigException("listeners=" + String.join(",", settings.listOf("listeners"))
                     + ": expected a listener for clients besides the controller's, such as PLAINTEXT://:9092");
         }
         List<Endpoint> advertised = endpoints("advertised.listeners", settings, protocols).stream()
-                .filter(endpoint -> !ofController.contains(endpoint.listener()))
+                .filter(endpoint -> ofController.contains(endpoint.listener()) == controller)
                 .toList();
         requireReachable(advertised, bound);
         requirePlaintext(bound);
-        return new Listeners(bound, advertised, ofController, interBroker(settings, bound));
+        return new Listeners(bound, advertised, ofController, controller ? null : interBroker(settings, bound));
     }
 
     /** Returns the addresses for clients, once the ports are bound. */
@@ -182,10 +198,7 @@ record Listeners(
 
     private static @Nullable String interBroker(Settings settings, List<Endpoint> bound) {
         Object set = settings.optional("inter.broker.listener.name");
-        // Kafka falls back to the listener with the protocol's name.
-        String name = set == null
-                ? settings.textOf("security.inter.broker.protocol")
-                : set.toString().toUpperCase(Locale.ROOT);
+        String name = ClusterSettings.interBrokerListener(settings);
         if (bound.stream().anyMatch(endpoint -> endpoint.listener().equals(name))) {
             return name;
         }

@@ -1,6 +1,8 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.coordination.CoordinatorTopicListener;
+import dev.millrace.broker.coordination.transaction.ClusterMarkerWriter;
+import dev.millrace.broker.coordination.transaction.ClusterTransactionVerifier;
 import dev.millrace.broker.coordination.transaction.LocalTransactionMarkerWriter;
 import dev.millrace.broker.coordination.transaction.LocalTransactionVerifier;
 import dev.millrace.broker.coordination.transaction.ProducerIdAllocator;
@@ -14,10 +16,11 @@ import dev.millrace.broker.coordinator.transaction.TransactionCommand;
 import dev.millrace.broker.coordinator.transaction.TransactionConfig;
 import dev.millrace.broker.coordinator.transaction.TransactionEvent;
 import dev.millrace.broker.coordinator.transaction.TransactionShard;
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.command.AllocateProducerIds;
 import dev.millrace.broker.metadata.image.ClusterFeatures;
 import dev.millrace.broker.partition.Partitions;
+import dev.millrace.broker.peer.BrokerChannel;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.transaction.TransactionApis;
 import dev.millrace.broker.request.transaction.TransactionContext;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the transaction coordinator to the metadata, its partitions and its request handlers. */
 final class TransactionCoordinator {
@@ -33,22 +37,25 @@ final class TransactionCoordinator {
     private static final String TOPIC = Topic.TRANSACTION_STATE_TOPIC_NAME;
 
     private final CoordinatorRuntime<TransactionCommand, TransactionEvent> runtime;
-    private final ClusterMetadata metadata;
+    private final MetadataService metadata;
     private final ProducerIdAllocator producerIds;
     private final TransactionMarkerWriter markerWriter;
+    private final TransactionVerifier verifier;
     private final InternalTopics topics;
 
     /**
      * @param metadataLoop owns the broker's current block of producer ids
      * @param diskPool replays the coordinator's partitions
+     * @param brokers null on a standalone node
      */
     TransactionCoordinator(
             BrokerConfig broker,
-            ClusterMetadata metadata,
+            MetadataService metadata,
             Loop metadataLoop,
             Partitions partitions,
             InternalTopics topics,
-            Executor diskPool) {
+            Executor diskPool,
+            @Nullable BrokerChannel brokers) {
         TransactionConfig config = broker.transactionConfig();
         this.metadata = metadata;
         this.topics = topics;
@@ -62,8 +69,14 @@ final class TransactionCoordinator {
                 () -> topics.partitionCount(TOPIC).orElse(1),
                 (partition, leaderEpoch) -> new TransactionShard(leaderEpoch, config, transactionVersion),
                 new TransactionCodec(transactionVersion),
-                new TransactionEffectHandler(markerWriter, producerIds),
+                new TransactionEffectHandler(
+                        brokers == null
+                                ? markerWriter
+                                : new ClusterMarkerWriter(broker.nodeId(), markerWriter, brokers),
+                        producerIds),
                 diskPool);
+        TransactionVerifier local = new LocalTransactionVerifier(runtime);
+        this.verifier = brokers == null ? local : new ClusterTransactionVerifier(broker.nodeId(), local, brokers);
     }
 
     /** Subscribes the coordinator to the leadership of its partitions. Call before the partitions start. */
@@ -73,7 +86,7 @@ final class TransactionCoordinator {
 
     /** Returns the verifier for partitions with transactional writes (KIP-890). */
     TransactionVerifier verifier() {
-        return new LocalTransactionVerifier(runtime);
+        return verifier;
     }
 
     List<ApiHandler<?, ?>> handlers() {

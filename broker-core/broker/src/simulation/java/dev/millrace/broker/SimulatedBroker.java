@@ -1,7 +1,5 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.coordination.CoordinatorTopics;
-import dev.millrace.broker.coordination.transaction.TransactionVerifier;
 import dev.millrace.broker.log.ReplayedBatch;
 import dev.millrace.broker.metadata.ClusterMetadata;
 import dev.millrace.broker.metadata.command.CreateTopics;
@@ -14,13 +12,9 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Partitions;
-import dev.millrace.broker.quota.ClientQuotas;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.SerializedRequest;
-import dev.millrace.broker.request.topic.AutoTopicCreation;
 import dev.millrace.broker.simulation.ManualMetadataLog;
 import dev.millrace.broker.simulation.RandomScheduler;
 import dev.millrace.broker.simulation.RecordedCallback;
@@ -33,7 +27,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
@@ -70,6 +63,7 @@ final class SimulatedBroker {
         this.turns = turns;
         Map<String, String> all = new HashMap<>(settings);
         all.put("log.dirs", "/simulated");
+        all.put("auto.create.topics.enable", "false");
         all.put("offsets.topic.num.partitions", "2");
         all.put("transaction.state.log.num.partitions", "2");
         config = BrokerConfig.parse(all);
@@ -92,56 +86,32 @@ final class SimulatedBroker {
 
     private void start() {
         metadataLoop = turns.loop();
-        List<Loop> loops = new ArrayList<>();
-        for (int i = 0; i < PARTITION_LOOPS; i++) {
-            loops.add(turns.loop());
-        }
-        Executor pool = turns.pool();
         metadata = new ClusterMetadata(
                 metadataLoop,
                 log,
                 new Controller(ClusterImage.empty("simulated"), config.controllerSettings(), this::uuid));
-        partitions = new Partitions(config.partitionSettings(), List.of(disk), loops, pool);
-        CoordinatorTopics topics = new CoordinatorTopics(metadata, config.internalTopics(), partitions::isOffline);
-        GroupCoordinator groups = new GroupCoordinator(config.groupConfig(), metadata, topics, pool);
-        TransactionCoordinator transactions =
-                new TransactionCoordinator(config, metadata, metadataLoop, partitions, topics, pool);
-        metadata.subscribe(partitions);
-        groups.follow(partitions);
-        transactions.follow(partitions);
+        NodeEnvironment environment = new NodeEnvironment(
+                name -> turns.loop(),
+                PARTITION_LOOPS,
+                metadataLoop,
+                turns.pool(),
+                disk,
+                List.of(disk),
+                this::uuid,
+                failure -> {
+                    throw new AssertionError(failure);
+                });
+        BrokerServices services = new BrokerServices(config, environment, metadata, null);
+        partitions = services.partitions;
         partitions.start();
-        table = new ApiHandlers(handlers(pool, topics, groups, transactions), new FinalizedFeatures(metadata::image));
+        table = new ApiHandlers(
+                services.handlers(Uuid.ZERO_UUID, config.quotas(), new MetricsReporters(config)),
+                new FinalizedFeatures(metadata::image));
         RecordedCallback<Boolean> ready = new RecordedCallback<>();
         metadataLoop.execute(() -> startMetadata(ready));
         stepUntilAnswered(ready);
         register();
         serving = true;
-    }
-
-    private List<ApiHandler<?, ?>> handlers(
-            Executor pool, CoordinatorTopics topics, GroupCoordinator groups, TransactionCoordinator transactions) {
-        BrokerContext view = new BrokerContext(
-                config.nodeId(),
-                metadata,
-                Uuid.ZERO_UUID,
-                partitions,
-                config.all(),
-                config.fetchBytesMax(),
-                pool,
-                metadataLoop::nowMs,
-                this::uuid,
-                new JavaLoggers(),
-                new ClientQuotas(11, 1));
-        TransactionVerifier verifier = transactions.verifier();
-        List<ApiHandler<?, ?>> handlers = BrokerApis.handlers(
-                view,
-                new AutoTopicCreation(metadata, false, List.of()),
-                topics,
-                verifier,
-                new MetricsReporters(config));
-        handlers.addAll(groups.handlers(partitions, verifier));
-        handlers.addAll(transactions.handlers());
-        return handlers;
     }
 
     private Uuid uuid() {

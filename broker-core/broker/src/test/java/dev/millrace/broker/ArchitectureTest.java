@@ -30,6 +30,7 @@ import dev.millrace.broker.log.batch.RecordErrors;
 import dev.millrace.broker.log.batch.SnappyChunks;
 import dev.millrace.broker.log.batch.TransactionalBatch;
 import dev.millrace.broker.log.compaction.DirtyRange;
+import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.epoch.EpochEndOffset;
 import dev.millrace.broker.log.producer.ProducerStatus;
 import dev.millrace.broker.log.segment.LogSlice;
@@ -58,6 +59,10 @@ class ArchitectureTest {
     private static final List<String> ORDER = List.of(
             "",
             ".network",
+            ".membership",
+            ".replication",
+            ".request.controller",
+            ".request.forwarding",
             ".request.record",
             ".request.topic",
             ".request.replica",
@@ -81,6 +86,8 @@ class ArchitectureTest {
             ".coordinator.transaction",
             ".coordinator",
             ".partition",
+            ".peer",
+            ".metadata.quorum.kraft",
             ".metadata.quorum",
             ".metadata",
             ".metadata.controller",
@@ -173,6 +180,7 @@ class ArchitectureTest {
                     .and(not(resideInAnyPackage(in(".log", ".log.config", ".log.disk", ".log.file"))))
                     .and(not(belongToAnyOf(
                             AppendOrigin.class,
+                            AtomicFile.class,
                             BatchBuilder.class,
                             DirtyRange.class,
                             EpochEndOffset.class,
@@ -259,7 +267,15 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_request_handling_uses_protocol_messages = noClasses()
             .that()
-            .resideOutsideOfPackages(in(".network", ".request..", ".coordination..", ".wire"))
+            .resideOutsideOfPackages(in(
+                    ".network",
+                    ".request..",
+                    ".coordination..",
+                    ".wire",
+                    ".membership",
+                    ".replication",
+                    ".peer",
+                    ".metadata.quorum.kraft"))
             .and()
             .resideOutsideOfPackage(ROOT + ".coordinator..")
             .should()
@@ -272,19 +288,31 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_wire_and_log_parse_record_batches = noClasses()
             .that()
-            .resideOutsideOfPackages(
-                    in(".wire", ".log", ".log.batch", ".log.compaction", ".log.config", ".log.file", ".log.segment"))
+            .resideOutsideOfPackages(in(
+                    ".metadata.quorum.kraft",
+                    ".wire",
+                    ".log",
+                    ".log.batch",
+                    ".log.compaction",
+                    ".log.config",
+                    ".log.file",
+                    ".log.segment"))
             .should()
             .dependOnClassesThat(resideInAnyPackage("org.apache.kafka.common.record.."))
             .because("on the hot path a batch is opaque bytes");
 
     @ArchTest
-    static final ArchRule only_the_metadata_log_uses_raft = noClasses()
+    static final ArchRule only_the_quorum_uses_raft_and_the_controller_library = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".metadata.quorum")
+            .resideOutsideOfPackages(in(".metadata.quorum.kraft", ".request.controller"))
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                    "org.apache.kafka.raft..", "org.apache.kafka.server.common..", "org.apache.kafka.snapshot.."));
+                    "org.apache.kafka.raft..",
+                    "org.apache.kafka.controller..",
+                    "org.apache.kafka.image..",
+                    "org.apache.kafka.metadata..",
+                    "org.apache.kafka.server.common..",
+                    "org.apache.kafka.snapshot.."));
 
     @ArchTest
     static final ArchRule only_network_and_wire_use_netty = noClasses()

@@ -1,7 +1,7 @@
 package dev.millrace.broker.coordination;
 
 import dev.millrace.broker.coordinator.InternalTopics;
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds and creates the coordinators' topics in the cluster metadata. */
 public final class CoordinatorTopics implements InternalTopics {
 
-    private final ClusterMetadata metadata;
+    private final MetadataService metadata;
     private final Map<String, CreateTopics.NewTopic> specifications;
     private final BiPredicate<Uuid, Integer> isOffline;
 
@@ -33,7 +34,7 @@ public final class CoordinatorTopics implements InternalTopics {
      * @param isOffline whether the log directory of a partition on this broker has failed, by topic id
      */
     public CoordinatorTopics(
-            ClusterMetadata metadata,
+            MetadataService metadata,
             Collection<CreateTopics.NewTopic> specifications,
             BiPredicate<Uuid, Integer> isOffline) {
         this.metadata = metadata;
@@ -55,7 +56,9 @@ public final class CoordinatorTopics implements InternalTopics {
         ClusterImage image = metadata.image();
         TopicImage topicImage = image.topic(topic);
         PartitionImage partitionImage = topicImage == null ? null : topicImage.partition(partition);
-        if (topicImage == null || partitionImage == null || isOffline.test(topicImage.id(), partition)) {
+        if (topicImage == null
+                || partitionImage == null
+                || (partitionImage.replicas().size() == 1 && isOffline.test(topicImage.id(), partition))) {
             return null;
         }
         BrokerImage leader = image.broker(partitionImage.leader());

@@ -6,6 +6,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageBuilder;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.ImageSubscriber;
+import dev.millrace.broker.metadata.image.ImageSubscribers;
 import dev.millrace.broker.metadata.image.MetadataEvent;
 import dev.millrace.broker.statemachine.Answer;
 import dev.millrace.broker.statemachine.Decision;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the controller on the metadata loop and publishes each committed cluster image to the subscribers.
+ * Runs the controller of a standalone node on the metadata loop and publishes each committed cluster image to the subscribers.
  *
  * <pre>
  *   command -> decide -> MetadataLog.append ... committed -> image -> subscribers -> callback
@@ -35,14 +35,14 @@ import org.slf4j.LoggerFactory;
  * The controller decides ahead of the log. If an entry is lost, every member ignores the entries that were decided on
  * top of it, because their image version does not match. {@link #submit} and {@link #image}: any thread.
  */
-public final class ClusterMetadata {
+public final class ClusterMetadata implements MetadataService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMetadata.class);
 
     private final Loop loop;
     private final MetadataLog log;
     private final Controller controller;
-    private final List<ImageSubscriber> subscribers = new ArrayList<>();
+    private final ImageSubscribers subscribers = new ImageSubscribers();
     private final Deque<Decided> pending = new ArrayDeque<>();
     private volatile ClusterImage image;
     private volatile int controllerEpoch = -1;
@@ -75,6 +75,7 @@ public final class ClusterMetadata {
     }
 
     /** Adds a subscriber. Call before {@link #start}. */
+    @Override
     public void subscribe(ImageSubscriber subscriber) {
         subscribers.add(subscriber);
     }
@@ -92,11 +93,13 @@ public final class ClusterMetadata {
     }
 
     /** Returns the latest committed image. Any thread. */
+    @Override
     public ClusterImage image() {
         return image;
     }
 
     /** Returns the epoch of the controller on this broker; -1 if this broker has never been the controller. */
+    @Override
     public int controllerEpoch() {
         return controllerEpoch;
     }
@@ -105,6 +108,7 @@ public final class ClusterMetadata {
      * Submits a command to the controller. Its callback is answered when the decision is committed and applied on this
      * broker. Any thread.
      */
+    @Override
     public void submit(MetadataCommand command) {
         loop.execute(() -> decide(command));
     }
@@ -153,18 +157,7 @@ public final class ClusterMetadata {
 
     private void publish(ImageChange change, Runnable ready) {
         image = change.after();
-        if (subscribers.isEmpty()) {
-            ready.run();
-            return;
-        }
-        AtomicInteger outstanding = new AtomicInteger(subscribers.size());
-        for (ImageSubscriber subscriber : subscribers) {
-            subscriber.onImage(change, () -> {
-                if (outstanding.decrementAndGet() == 0) {
-                    ready.run();
-                }
-            });
-        }
+        subscribers.onImage(change, ready);
     }
 
     private void failPending(ApiException error) {

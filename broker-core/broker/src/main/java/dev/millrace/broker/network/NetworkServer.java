@@ -45,6 +45,7 @@ public final class NetworkServer implements AutoCloseable {
     private final ClientQuotas quotas;
     private final FatalErrorHandler fatal;
     private final EventLoopGroup loops;
+    private final PooledByteBufAllocator allocator;
     private final Connections connections;
     private final List<Channel> bound = new ArrayList<>();
     private final AtomicLong accepted = new AtomicLong();
@@ -59,6 +60,8 @@ public final class NetworkServer implements AutoCloseable {
         this.quotas = quotas;
         this.fatal = fatal;
         this.loops = new MultiThreadIoEventLoopGroup(config.threads(), new LoopThreads(), NioIoHandler.newFactory());
+        this.allocator =
+                new PooledByteBufAllocator(true, 0, config.threads(), PAGE_BYTES, ARENA_MAX_ORDER, 256, 64, false);
         this.connections =
                 new Connections(new RequestMemory(config.queuedBytesMax()), config.connections(), quotas, fatal);
     }
@@ -70,12 +73,11 @@ public final class NetworkServer implements AutoCloseable {
      * @throws ConfigException naming the address that can't be bound; no port stays bound then
      */
     public List<Endpoint> bind() {
-        PooledByteBufAllocator allocator =
-                new PooledByteBufAllocator(true, 0, config.threads(), PAGE_BYTES, ARENA_MAX_ORDER, 256, 64, false);
+
         List<Endpoint> endpoints = new ArrayList<>();
         try {
             for (Endpoint listener : config.listeners()) {
-                Channel channel = bind(listener, allocator);
+                Channel channel = bind(listener);
                 bound.add(channel);
                 int port = ((InetSocketAddress) channel.localAddress()).getPort();
                 endpoints.add(new Endpoint(listener.listener(), listener.securityProtocol(), listener.host(), port));
@@ -87,7 +89,7 @@ public final class NetworkServer implements AutoCloseable {
         return endpoints;
     }
 
-    private Channel bind(Endpoint listener, PooledByteBufAllocator allocator) {
+    private Channel bind(Endpoint listener) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops)
                 .channelFactory(ListenerChannel::new)
@@ -134,6 +136,11 @@ public final class NetworkServer implements AutoCloseable {
                 + ". Stop the process that uses this address, or choose another one.");
         error.initCause(cause);
         return error;
+    }
+
+    /** Creates a client for other nodes that shares this server's loops and buffers. Close it before the server. */
+    public PeerClient newClient(String clientId) {
+        return new PeerClient(clientId, loops, allocator, fatal);
     }
 
     /** Changes the connection limits. Closes connections over the new limit, the least recently used first. */

@@ -4,6 +4,9 @@ import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.wire.ThrottleTime;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 
 /**
  * Throttles a client over its quota: reports the throttle time in the response and reads nothing more from the
@@ -27,6 +30,11 @@ final class Throttle {
 
     /** Charges the request's time on the loop to the client's quota, and sets the throttle time in the response. */
     void onAnswer(InFlightRequest inFlight, ApiMessage answer) {
+        AbstractRequest request = inFlight.request().body();
+        if (request instanceof WriteTxnMarkersRequest
+                || (request instanceof FetchRequest fetch && fetch.isFromFollower())) {
+            return;
+        }
         String clientId = inFlight.request().header().clientId();
         double percent = inFlight.busyNanos(System.nanoTime()) * 100.0 / TimeUnit.SECONDS.toNanos(1);
         int busyMs = quotas.use(

@@ -8,14 +8,28 @@ import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 /** States whether this broker leads a partition, and if not, why it can't serve it. */
 sealed interface Leadership {
 
-    /** This broker leads the partition. Each leader epoch has its own instance. */
-    record Leading(PartitionLog log, int leaderEpoch) implements Leadership {}
+    /** The log is open. Each leader epoch has its own instance. */
+    sealed interface Serving extends Leadership {
+        PartitionLog log();
+
+        int leaderEpoch();
+    }
+
+    /**
+     * This broker leads the partition.
+     *
+     * @param startOffset the log end at the start of the epoch
+     */
+    record Leading(PartitionLog log, int leaderEpoch, long startOffset, long sinceMs) implements Serving {}
+
+    /** Another broker leads, or none. */
+    record Following(PartitionLog log, int leaderEpoch) implements Serving {}
 
     /** The broker can't serve the partition. The client may retry or ask another broker. */
     enum Absent implements Leadership {
         /** The log is being opened and recovered. */
         OPENING,
-        /** Another broker leads. */
+        /** The partition is between two leader epochs. */
         NOT_LEADER,
         /** The log failed and will be reopened. */
         STORAGE_FAILED,

@@ -59,6 +59,10 @@ final class LogDirMove {
     private boolean busy;
     private volatile boolean ended;
     private boolean deleting;
+
+    /** Whether the log was closed or truncated during a step, so that the copy may have records that the log has lost. */
+    private boolean reopenAfterStep;
+
     private int catchUps;
     private Loop.@Nullable Timer timer;
     private @Nullable String reported;
@@ -119,10 +123,10 @@ final class LogDirMove {
     /** Returns how many offsets the copy is behind. Any thread. */
     long lag() {
         FutureReplica open = replica;
-        Leadership.Leading leading = partition.leadingOrNull();
+        Leadership.Serving serving = partition.servingOrNull();
         return open != null
                 ? open.copy().lag()
-                : leading != null ? leading.log().logEndOffset() : -1;
+                : serving != null ? serving.log().logEndOffset() : -1;
     }
 
     /**
@@ -164,7 +168,9 @@ final class LogDirMove {
         if (newLog != null) {
             endAtOpening = Math.min(endAtOpening, newLog.logEndOffset());
             proceed();
-        } else if (!busy) {
+        } else if (busy) {
+            reopenAfterStep = true;
+        } else {
             closeReplica();
         }
     }
@@ -226,7 +232,8 @@ final class LogDirMove {
         environment.scheduler().onCopied(step.bytes(), loop.nowMs());
         if (ended) {
             finish();
-        } else if (log == null) {
+        } else if (log == null || reopenAfterStep) {
+            reopenAfterStep = false;
             closeReplica();
         } else if (log != step.from()) {
             proceed(); // the result belongs to a log that has been replaced

@@ -54,7 +54,7 @@ final class LogFlusher {
         this.onFailed = onFailed;
         this.onFull = onFull;
         // After a crash, recovered records may exist only in the page cache.
-        this.recoveryPoint = log.recoveryPoint();
+        this.recoveryPoint = Math.max(log.recoveryPoint(), log.logStartOffset());
         this.flushedSegment = recoveryPoint < log.activeBaseOffset() ? NONE : log.activeBaseOffset();
     }
 

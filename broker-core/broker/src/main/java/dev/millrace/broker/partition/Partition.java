@@ -3,6 +3,7 @@ package dev.millrace.broker.partition;
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.statemachine.Loop;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Owns this broker's replica of a partition: its log, its leadership and its failure states. {@link #reads},
- * {@link #writes} and {@link #retention} hold the operations of the leader.
+ * {@link #writes} and {@link #retention} hold the operations of the leader, {@link #follower} those of a follower.
  *
  * <p>Only the partition's loop changes its state. Other threads read the published leadership (leader epoch and log)
  * and the high watermark. Each method names the threads that may call it.
@@ -37,14 +38,20 @@ public final class Partition {
     private final Executor diskPool;
     private final StorageListener storageEvents;
     private final PartitionReads reads = new PartitionReads(this);
+    private final PartitionFollower follower = new PartitionFollower(this);
     private final PartitionReplication replication;
     private final PartitionWrites writes;
     private final PartitionRetention retention;
 
     private volatile Leadership leadership = Leadership.Absent.OPENING;
 
-    private PartitionImage image;
-    private PartitionConfig config;
+    private volatile PartitionImage image;
+    private volatile PartitionConfig config;
+    private @Nullable ReplicaCluster cluster;
+
+    /** The log end at the latest storage failure. */
+    private long endAtFailure;
+
     private @Nullable PartitionLog log;
     private @Nullable Consumer<@Nullable PartitionLog> retired;
 
@@ -98,6 +105,30 @@ public final class Partition {
         return retention;
     }
 
+    public PartitionFollower follower() {
+        return follower;
+    }
+
+    /** Makes this a replica in a cluster. Call before other threads see the partition. */
+    void join(ReplicaCluster newCluster) {
+        cluster = newCluster;
+    }
+
+    /** Null on a standalone node. */
+    @Nullable
+    ReplicaCluster cluster() {
+        return cluster;
+    }
+
+    int nodeId() {
+        return nodeId;
+    }
+
+    /** Records a follower's progress. Partition's loop only. */
+    public void onFollowerFetch(FollowerFetch fetch) {
+        replication.onFollowerFetch(fetch);
+    }
+
     /** High watermark, acks and waiting fetches. */
     PartitionReplication replication() {
         return replication;
@@ -125,9 +156,18 @@ public final class Partition {
         return leading().log().logEndOffset();
     }
 
-    /** Returns the size on disk; zero while this broker does not lead the partition. */
+    /** Returns the size on disk; zero while the log is not open. */
     public long sizeInBytes() {
-        return leadership instanceof Leadership.Leading leading ? leading.log().sizeInBytes() : 0;
+        return leadership instanceof Leadership.Serving serving ? serving.log().sizeInBytes() : 0;
+    }
+
+    /** Returns whether the rest of the cluster may have moved on without this broker. */
+    public boolean mayBeOutdated() {
+        return cluster != null && cluster.isIsolated() && image.replicas().size() > 1;
+    }
+
+    boolean isInSync() {
+        return image.isr().contains(nodeId);
     }
 
     /** Returns whether a storage failure has taken the partition out of service. */
@@ -146,21 +186,32 @@ public final class Partition {
         if (now instanceof Leadership.Leading leading) {
             return leading;
         }
-        throw ((Leadership.Absent) now).error();
+        throw (now instanceof Leadership.Absent absent ? absent : Leadership.Absent.NOT_LEADER).error();
     }
 
     /** Like {@link #leading()}, but also checks the reader's leader epoch, unless it is {@link #NO_EPOCH}. */
     Leadership.Leading leading(int knownLeaderEpoch) {
-        Leadership.Leading leading = leading();
-        if (knownLeaderEpoch != NO_EPOCH && knownLeaderEpoch < leading.leaderEpoch()) {
+        return inEpoch(leading(), knownLeaderEpoch);
+    }
+
+    /** @throws ApiException when this broker is not an in-sync follower in the reader's leader epoch */
+    Leadership.Following following(int knownLeaderEpoch) {
+        if (leadership instanceof Leadership.Following following && isInSync()) {
+            return inEpoch(following, knownLeaderEpoch);
+        }
+        throw Leadership.Absent.NOT_LEADER.error();
+    }
+
+    private static <S extends Leadership.Serving> S inEpoch(S serving, int knownLeaderEpoch) {
+        if (knownLeaderEpoch != NO_EPOCH && knownLeaderEpoch < serving.leaderEpoch()) {
             throw new FencedLeaderEpochException("The leader epoch of the request, " + knownLeaderEpoch
-                    + ", is older than the partition's, " + leading.leaderEpoch() + ".");
+                    + ", is older than the partition's, " + serving.leaderEpoch() + ".");
         }
-        if (knownLeaderEpoch > leading.leaderEpoch()) {
+        if (knownLeaderEpoch > serving.leaderEpoch()) {
             throw new UnknownLeaderEpochException("The leader epoch of the request, " + knownLeaderEpoch
-                    + ", is newer than the partition's, " + leading.leaderEpoch() + ".");
+                    + ", is newer than the partition's, " + serving.leaderEpoch() + ".");
         }
-        return leading;
+        return serving;
     }
 
     // Life cycle. Partition's loop only.
@@ -175,8 +226,17 @@ public final class Partition {
             abandon(opened);
             return;
         }
+        if (cluster != null && image.replicas().size() > 1 && opened.logEndOffset() < endAtFailure) {
+            // The other replicas rely on these records. Only an offline directory takes this one out of the ISR.
+            leadership = Leadership.Absent.STORAGE_FAILED;
+            storageEvents.onFailure(this, opened, new IOException(opened.description() + " has lost records"));
+            return;
+        }
         log = opened;
         replication.onLog(opened);
+        if (cluster != null) {
+            replication.adoptHighWatermark(opened, Math.max(highWatermark(), cluster.storedHighWatermark(id)));
+        }
         opened.configure(config.log());
         storageEvents.onLog(this, opened);
         updateLeadership();
@@ -202,13 +262,12 @@ public final class Partition {
     /** Applies new metadata and settings. */
     void onImage(PartitionImage newImage, PartitionConfig newConfig) {
         boolean newEpoch = newImage.leaderEpoch() != image.leaderEpoch() || newImage.leader() != image.leader();
-        boolean newReplicas = !newImage.isr().equals(image.isr());
+
         image = newImage;
         if (!newConfig.equals(config)) {
             config = newConfig;
             if (log != null) {
                 log.configure(newConfig.log());
-                replication.onHeld();
             }
         }
         if (newEpoch) {
@@ -216,18 +275,20 @@ public final class Partition {
             if (log != null) {
                 updateLeadership();
             }
-        } else if (newReplicas && leadership instanceof Leadership.Leading leading) {
-            replication.advanceHighWatermark(leading);
+        } else {
+            replication.onImage();
         }
     }
 
     private void updateLeadership() {
         PartitionLog openLog = Objects.requireNonNull(log);
         if (image.leader() != nodeId) {
-            leadership = Leadership.Absent.NOT_LEADER;
+            leadership = new Leadership.Following(openLog, image.leaderEpoch());
+            replication.onHeld();
             return;
         }
-        Leadership.Leading leading = new Leadership.Leading(openLog, image.leaderEpoch());
+        Leadership.Leading leading =
+                new Leadership.Leading(openLog, image.leaderEpoch(), openLog.logEndOffset(), loop.nowMs());
         replication.beginEpoch(leading);
         leadership = leading;
         replication.onLeading(leading);
@@ -261,10 +322,20 @@ public final class Partition {
         log = copy;
         replication.onLog(copy);
         if (leadership instanceof Leadership.Leading leading) {
-            leadership = new Leadership.Leading(copy, leading.leaderEpoch());
+            leadership = new Leadership.Leading(copy, leading.leaderEpoch(), leading.startOffset(), leading.sinceMs());
+        } else if (leadership instanceof Leadership.Following following) {
+            leadership = new Leadership.Following(copy, following.leaderEpoch());
         }
         replication.onHeld();
         return replaced;
+    }
+
+    /** Makes flushes, and a move to another directory, start over from the log's new end. */
+    void onTruncated(PartitionLog truncated) {
+        replication.onLog(truncated);
+        replication.adoptHighWatermark(truncated, highWatermark());
+        storageEvents.onLog(this, null);
+        storageEvents.onLog(this, truncated);
     }
 
     /** Returns the log, whether this broker leads or not; null if it is not open. Partition's loop only. */
@@ -285,6 +356,7 @@ public final class Partition {
     KafkaStorageException onDiskFull(Exception cause) {
         full = true;
         storageEvents.onFull(this, cause);
+        follower.releaseFetcher();
         return diskFullError(cause);
     }
 
@@ -305,12 +377,17 @@ public final class Partition {
         return leadership instanceof Leadership.Leading leading ? leading : null;
     }
 
-    /** The replicas and their leader. Partition's loop only. */
-    PartitionImage image() {
+    /** Null while the log is not open. */
+    Leadership.@Nullable Serving servingOrNull() {
+        return leadership instanceof Leadership.Serving serving ? serving : null;
+    }
+
+    /** The replicas and their leader. Any thread. */
+    public PartitionImage image() {
         return image;
     }
 
-    /** The settings. Partition's loop only. */
+    /** The settings. Any thread. */
     PartitionConfig config() {
         return config;
     }
@@ -319,7 +396,7 @@ public final class Partition {
      * Records a storage failure and returns the error for the caller. The partition takes itself out of service on its
      * loop. Any thread.
      */
-    KafkaStorageException failed(Leadership.Leading failedLeadership, Exception cause) {
+    KafkaStorageException failed(Leadership.Serving failedLeadership, Exception cause) {
         boolean full = StorageFault.of(cause) == StorageFault.DISK_FULL;
         if (!loop.inLoop()) {
             loop.execute(full ? () -> onDiskFull(cause) : () -> takeOutOfService(failedLeadership, cause));
@@ -331,20 +408,24 @@ public final class Partition {
         return full ? diskFullError(cause) : new KafkaStorageException("The log failed: " + cause, cause);
     }
 
-    void takeOutOfService(Leadership.Leading failedLeadership, Exception cause) {
+    void takeOutOfService(Leadership.Serving failedLeadership, Exception cause) {
         if (leadership != failedLeadership) {
             return;
         }
         LOG.debug("partition out of service partition={}", id.topicPartition(), cause);
         leadership = Leadership.Absent.STORAGE_FAILED;
+        endAtFailure = failedLeadership.log().logEndOffset();
         releaseLog();
-        listener.onResigned(this);
+        if (failedLeadership instanceof Leadership.Leading) {
+            listener.onResigned(this);
+        }
         failAll(new KafkaStorageException("The log failed: " + cause, cause));
         storageEvents.onFailure(this, failedLeadership.log(), cause);
     }
 
     private void failAll(ApiException error) {
         writes.endEpoch(error);
+        follower.endEpoch();
         replication.endEpoch(error);
     }
 

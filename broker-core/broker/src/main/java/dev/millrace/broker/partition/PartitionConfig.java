@@ -19,7 +19,13 @@ import org.apache.kafka.common.config.TopicConfig;
  * @param verifiesTransactions transaction.partition.verification.enable, a broker setting
  */
 record PartitionConfig(
-        LogConfig log, int minInsyncReplicas, long flushMessages, long flushMs, boolean verifiesTransactions) {
+        LogConfig log,
+        int minInsyncReplicas,
+        long flushMessages,
+        long flushMs,
+        boolean verifiesTransactions,
+        ThrottledReplicas throttledLeaders,
+        ThrottledReplicas throttledFollowers) {
 
     private static final String PRODUCER_ID_EXPIRATION = "producer.id.expiration.ms";
     private static final String VERIFIES_TRANSACTIONS = "transaction.partition.verification.enable";
@@ -70,7 +76,9 @@ record PartitionConfig(
                 (int) values.number(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG),
                 values.number(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG),
                 values.number(TopicConfig.FLUSH_MS_CONFIG),
-                verifiesTransactions(brokers));
+                verifiesTransactions(brokers),
+                ThrottledReplicas.parse(overrides.get("leader.replication.throttled.replicas")),
+                ThrottledReplicas.parse(overrides.get("follower.replication.throttled.replicas")));
     }
 
     private static boolean verifiesTransactions(BrokerConfigLayers brokers) {

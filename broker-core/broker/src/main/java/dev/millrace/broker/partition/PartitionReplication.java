@@ -4,11 +4,11 @@ import dev.millrace.broker.log.AppendResult;
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ final class PartitionReplication {
     static final short ACKS_ALL = -1;
 
     private final Partition partition;
-    private final int nodeId;
+
     private final PartitionListener listener;
     private final Executor diskPool;
     private final PendingAcks pendingAcks;
@@ -35,15 +35,16 @@ final class PartitionReplication {
 
     private final PendingFetches pendingFetches = new PendingFetches();
 
-    /** The log end of each follower, as known in this epoch. */
-    private final Map<Integer, Long> followerEnds = new HashMap<>();
+    private final PendingDeletions pendingDeletions;
+    private final InSyncReplicas isr;
 
     private volatile long highWatermark;
     private @Nullable LogFlusher flusher;
 
     PartitionReplication(Partition partition, int nodeId, PartitionListener listener, Executor diskPool) {
         this.partition = partition;
-        this.nodeId = nodeId;
+        this.isr = new InSyncReplicas(partition, nodeId);
+        this.pendingDeletions = new PendingDeletions(partition.loop());
         this.listener = listener;
         this.diskPool = diskPool;
         this.pendingAcks = new PendingAcks(partition.loop());
@@ -72,7 +73,8 @@ final class PartitionReplication {
 
     /** Starts a new leader epoch, before the leadership is published. */
     void beginEpoch(Leadership.Leading leading) {
-        followerEnds.clear();
+        isr.beginEpoch();
+        pendingFetches.onAppended(0, leading.log().logEndOffset());
         highWatermark = Math.max(highWatermark, leading.log().logStartOffset());
         advanceHighWatermark(leading);
     }
@@ -80,16 +82,18 @@ final class PartitionReplication {
     void onLeading(Leadership.Leading leading) {
         flusher().onAppended(partition.config());
         pendingFetches.onReadable(highWatermark, leading.log().lastStableOffset(highWatermark));
+        review();
     }
 
     void endEpoch(ApiException error) {
         pendingAcks.failAll(error);
         pendingFlushes.failAll(error);
+        pendingDeletions.failAll(error);
         pendingFetches.retryAll();
     }
 
     void onAppended(Leadership.Leading leading, int bytes) {
-        pendingFetches.onAppended(bytes);
+        pendingFetches.onAppended(bytes, leading.log().logEndOffset());
         flusher().onAppended(partition.config());
         advanceHighWatermark(leading);
     }
@@ -105,11 +109,81 @@ final class PartitionReplication {
         }
     }
 
-    /** Records that a follower has everything below {@code fetchOffset}. */
-    void onFollowerFetch(int replica, long fetchOffset) {
-        Leadership.Leading leading = partition.leading();
-        followerEnds.put(replica, fetchOffset);
-        advanceHighWatermark(leading);
+    /** Answers with the lowest log start offset in the ISR, once it has reached the leader's. */
+    void awaitDeletion(long logStartOffset, long timeoutMs, ResponseCallback<Long> callback) {
+        pendingDeletions.add(logStartOffset, timeoutMs, callback);
+        pendingDeletions.release(isr.lowWatermark(logStartOffset));
+    }
+
+    InSyncReplicas isr() {
+        return isr;
+    }
+
+    void onFollowerFetch(FollowerFetch fetch) {
+        Leadership.Leading leading = partition.leadingOrNull();
+        if (leading != null && leading.leaderEpoch() == fetch.leaderEpoch()) {
+            isr.onFetch(fetch, leading);
+            advanceHighWatermark(leading);
+        }
+    }
+
+    void onRejected(IsrProposal proposal) {
+        isr.onRejected(proposal);
+        onHeld();
+    }
+
+    /** Applies new replicas and settings within a leader epoch. */
+    void onImage() {
+        isr.onImage();
+        onHeld();
+        if (isUnderMinIsr()) {
+            pendingAcks.failAll(
+                    new NotEnoughReplicasAfterAppendException("The ISR has shrunk below min.insync.replicas."));
+        }
+    }
+
+    /** Checks the followers of a leader for lag. Called regularly. */
+    void review() {
+        Leadership.Leading leading = partition.leadingOrNull();
+        ReplicaCluster cluster = partition.cluster();
+        if (leading != null && cluster != null) {
+            isr.review(leading.log().logEndOffset(), cluster.lagMsMax());
+            advanceHighWatermark(leading);
+            if (isCutOff()) {
+                pendingAcks.failAll(cutOffError());
+            }
+        }
+    }
+
+    /** Returns min.insync.replicas, limited to the number of replicas as the controller does. */
+    int minIsr() {
+        return Math.min(
+                partition.config().minInsyncReplicas(),
+                partition.image().replicas().size());
+    }
+
+    private boolean isUnderMinIsr() {
+        return partition.image().isr().size() < minIsr();
+    }
+
+    /** Returns whether no append can be committed: a follower is gone, and so is the controller that could remove it from the ISR. */
+    boolean isCutOff() {
+        ReplicaCluster cluster = partition.cluster();
+        return cluster != null && cluster.isIsolated() && isr.hasSilentMember();
+    }
+
+    /** Unlike NOT_ENOUGH_REPLICAS, this error makes clients look for a leader that the other brokers may have elected. */
+    static ApiException cutOffError() {
+        return new NotLeaderOrFollowerException(
+                "This broker reaches neither the controller nor enough in-sync replicas.");
+    }
+
+    /** Takes over the high watermark of the leader or of a checkpoint, as far as the log goes. */
+    void adoptHighWatermark(PartitionLog log, long offset) {
+        long adopted = Math.max(log.logStartOffset(), Math.min(offset, log.logEndOffset()));
+        log.onHighWatermark(adopted);
+        highWatermark = adopted;
+        pendingFetches.onReadable(adopted, log.lastStableOffset(adopted));
     }
 
     /** Updates the waiting requests after a flush, a change of the log, or a change of the flush settings. */
@@ -120,23 +194,31 @@ final class PartitionReplication {
             advanceHighWatermark(leading);
             // Records that arrived during the flush.
             flusher().onAppended(partition.config());
+        } else if (partition.servingOrNull() instanceof Leadership.Following following) {
+            flusher().onAppended(partition.config());
+            if (heldEnd() >= following.log().logEndOffset()) {
+                partition.follower().onHeld(following);
+            }
         }
     }
 
     private void onFlushFailed(IOException cause) {
-        Leadership.Leading leading = partition.leadingOrNull();
-        if (leading != null) {
-            partition.takeOutOfService(leading, cause);
+        Leadership.Serving serving = partition.servingOrNull();
+        if (serving != null) {
+            partition.takeOutOfService(serving, cause);
         }
     }
 
-    void advanceHighWatermark(Leadership.Leading leading) {
-        long held = heldEnd();
-        for (int replica : partition.image().isr()) {
-            if (replica != nodeId) {
-                held = Math.min(held, followerEnds.getOrDefault(replica, -1L));
-            }
+    private void advanceHighWatermark(Leadership.Leading leading) {
+        if (!pendingDeletions.isEmpty()) {
+            pendingDeletions.release(isr.lowWatermark(leading.log().logStartOffset()));
         }
+        // Below the minimum, the controller counts on former members of the ISR to have all committed records
+        // (KIP-966).
+        if (heldEnd() <= highWatermark || isUnderMinIsr()) {
+            return;
+        }
+        long held = isr.replicatedEnd(heldEnd());
         if (held > highWatermark) {
             leading.log().onHighWatermark(held);
             highWatermark = held;

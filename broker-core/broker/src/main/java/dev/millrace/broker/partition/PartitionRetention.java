@@ -4,6 +4,7 @@ import dev.millrace.broker.log.LogCleaning;
 import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.log.compaction.DirtyRange;
 import dev.millrace.broker.log.config.CleaningLimits;
+import dev.millrace.broker.statemachine.ResponseCallback;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.errors.ApiException;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old records of a partition that this broker leads: by retention, by DeleteRecords and by compaction.
+ * Deletes old records of a replica: by retention, by DeleteRecords and by compaction.
  * Partition's loop only.
  */
 public final class PartitionRetention {
@@ -49,23 +50,36 @@ public final class PartitionRetention {
             throw new OffsetOutOfRangeException("The offset " + target + " is not between 0 and the high watermark "
                     + committed + " of partition " + partition.id().topicPartition());
         }
-        if (target > leading.log().logStartOffset()) {
-            try {
-                leading.log().advanceLogStart(target);
-                deleteRetiredFiles(leading.log());
-            } catch (IOException e) {
-                throw partition.failed(leading, e);
-            }
+        try {
+            advanceLogStart(leading.log(), target);
+        } catch (IOException e) {
+            throw partition.failed(leading, e);
         }
         return leading.log().logStartOffset();
     }
 
+    /** Like {@link #deleteRecords(long)}, but answers when the in-sync replicas have deleted the records too. */
+    public void deleteRecords(long offset, long timeoutMs, ResponseCallback<Long> callback) {
+        try {
+            partition.replication().awaitDeletion(deleteRecords(offset), timeoutMs, callback);
+        } catch (ApiException e) {
+            callback.fail(e);
+        }
+    }
+
+    void advanceLogStart(PartitionLog log, long offset) throws IOException {
+        if (offset > log.logStartOffset()) {
+            log.advanceLogStart(offset);
+            deleteRetiredFiles(log);
+        }
+    }
+
     /** Deletes segments that exceed the retention time or size. */
     void retain() {
-        Leadership.Leading leading = partition.leadingOrNull();
-        if (leading != null) {
+        Leadership.Serving serving = partition.servingOrNull();
+        if (serving != null) {
             try {
-                int deleted = leading.log()
+                int deleted = serving.log()
                         .deleteExpired(
                                 partition.highWatermark(), partition.loop().nowMs());
                 if (deleted > 0) {
@@ -73,19 +87,19 @@ public final class PartitionRetention {
                             "segments deleted by retention partition={} segments={}",
                             partition.id().topicPartition(),
                             deleted);
-                    deleteRetiredFiles(leading.log());
+                    deleteRetiredFiles(serving.log());
                 }
             } catch (IOException e) {
-                partition.failed(leading, e);
+                partition.failed(serving, e);
             }
         }
     }
 
     /** Removes the state of idle producers. */
     void expireProducers() {
-        Leadership.Leading leading = partition.leadingOrNull();
-        if (leading != null) {
-            leading.log().expireProducers(partition.loop().nowMs());
+        Leadership.Serving serving = partition.servingOrNull();
+        if (serving != null) {
+            serving.log().expireProducers(partition.loop().nowMs());
         }
     }
 
@@ -111,21 +125,21 @@ public final class PartitionRetention {
     /** Returns the log if it is open and compacted; otherwise null. Any thread. */
     @Nullable
     PartitionLog cleanableLog() {
-        Leadership.Leading leading = partition.leadingOrNull();
-        return leading != null && leading.log().config().compact() ? leading.log() : null;
+        Leadership.Serving serving = partition.servingOrNull();
+        return serving != null && serving.log().config().compact() ? serving.log() : null;
     }
 
     /** Returns null if the partition has closed the log in the meantime, or the disk fails. */
     @Nullable
     LogCleaning beginCleaning(PartitionLog openLog, DirtyRange range, CleaningLimits limits) {
-        Leadership.Leading leading = partition.leadingOrNull();
-        if (leading == null || leading.log() != openLog) {
+        Leadership.Serving serving = partition.servingOrNull();
+        if (serving == null || serving.log() != openLog) {
             return null;
         }
         try {
             return openLog.clean(range, limits, partition.loop().nowMs());
         } catch (IOException e) {
-            partition.failed(leading, e);
+            partition.failed(serving, e);
             return null;
         }
     }

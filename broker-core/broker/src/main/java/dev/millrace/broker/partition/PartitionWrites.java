@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionWrites {
 
+    /** Long enough for a producer to retry a batch that arrived just before this broker became the leader. */
+    private static final long NEW_LEADER_MS = 2_000;
+
     private final Partition partition;
     private final PartitionReplication replication;
     private final PartitionListener listener;
@@ -44,8 +47,10 @@ public final class PartitionWrites {
         try {
             Leadership.Leading leading = partition.leading();
             if (acks == PartitionReplication.ACKS_ALL) {
-                requireEnoughReplicas();
+                requireEnoughReplicas(
+                        partition.cluster() == null ? partition.config().minInsyncReplicas() : replication.minIsr());
             }
+            requireFirstBatchFirst(leading, batches);
             result = appendOf(TransactionalBatch.of(batches), leading, batches);
         } catch (ApiException e) {
             callback.fail(e);
@@ -54,9 +59,25 @@ public final class PartitionWrites {
         replication.acknowledge(result, acks, timeoutMs, callback);
     }
 
-    private void requireEnoughReplicas() {
+    /**
+     * Keeps a producer's second batch from overtaking a first one that was refused a moment ago. The log accepts any sequence number from an
+     * unknown producer, and would then reject the first batch for good.
+     */
+    private void requireFirstBatchFirst(Leadership.Leading leading, ByteBuffer batches) {
+        if (partition.cluster() != null
+                && partition.loop().nowMs() - leading.sinceMs() < NEW_LEADER_MS
+                && leading.log().continuesUnknownSequence(batches)) {
+            throw new NotLeaderOrFollowerException(
+                    "This broker has just become the leader, and lacks the producer's earlier batches.");
+        }
+    }
+
+    private void requireEnoughReplicas(int required) {
+        if (replication.isCutOff()) {
+            throw PartitionReplication.cutOffError();
+        }
         List<Integer> isr = partition.image().isr();
-        int required = partition.config().minInsyncReplicas();
+
         if (isr.size() < required) {
             throw new NotEnoughReplicasException("The size of the current ISR " + isr
                     + " is insufficient to satisfy the min.isr requirement of " + required + " for partition "
@@ -124,6 +145,7 @@ public final class PartitionWrites {
         if (leading.leaderEpoch() != leaderEpoch) {
             throw new NotLeaderOrFollowerException("The leader epoch " + leaderEpoch + " has ended.");
         }
+        requireEnoughReplicas(replication.minIsr());
         List<TransactionalBatch> transactional = TransactionalBatch.allOf(batches);
         if (partition.config().verifiesTransactions()) {
             transactional.forEach(batch -> verifications.require(batch, leading.log()));
@@ -149,6 +171,7 @@ public final class PartitionWrites {
                     + partition.id().topicPartition()
                     + "; it belongs to an earlier transaction");
         }
+        requireEnoughReplicas(replication.minIsr());
         ByteBuffer marker = BatchBuilder.endTransactionMarker(
                 partition.loop().nowMs(), producerId, producerEpoch, coordinatorEpoch, committed);
         AppendResult result = append(leading, marker, AppendOrigin.COORDINATOR);

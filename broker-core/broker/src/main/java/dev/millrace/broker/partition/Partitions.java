@@ -8,6 +8,7 @@ import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.ImageSubscriber;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.quota.ReplicationThrottle;
 import dev.millrace.broker.statemachine.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,6 +42,8 @@ public final class Partitions implements ImageSubscriber {
      */
     private static final long PROBE_INTERVAL_MS = 10_000;
 
+    private static final long ISR_REVIEW_INTERVAL_MS = 500;
+
     private final PartitionSettings settings;
     private final LogDirectories directories;
     private final List<Loop> loops;
@@ -51,6 +54,9 @@ public final class Partitions implements ImageSubscriber {
     private final LogDirMoves moves;
     private final PartitionOpener opener;
     private final PartitionDeleter deleter;
+    private final ReplicationThrottle leaderThrottle = new ReplicationThrottle();
+    private @Nullable ReplicaCluster cluster;
+    private volatile boolean closeFailed;
     private boolean first = true;
     private volatile boolean closing;
 
@@ -69,6 +75,16 @@ public final class Partitions implements ImageSubscriber {
         this.moves = new LogDirMoves(directories, new MoveScheduler(movesMax), cleaner, diskPool, this::failLogDir);
         this.opener = new PartitionOpener(directories, diskPool, this::all, moves);
         this.deleter = new PartitionDeleter(directories, diskPool, moves, opener);
+    }
+
+    /** Makes the partitions replicas in a cluster. Call before {@link #start}. */
+    public void join(ReplicaCluster newCluster) {
+        cluster = newCluster;
+    }
+
+    /** Limits the bytes that leaders send to throttled followers. */
+    public ReplicationThrottle leaderThrottle() {
+        return leaderThrottle;
     }
 
     /** Sets the listener for failures of log directories. Call before {@link #start}. */
@@ -100,8 +116,17 @@ public final class Partitions implements ImageSubscriber {
         }
         directories.recoverMoves(opener::failDirectory).forEach(deleter::discard);
         for (Loop loop : loops) {
-            repeat(loop, settings.retentionCheckIntervalMs(), PartitionRetention::retain);
-            repeat(loop, settings.producerIdExpirationCheckIntervalMs(), PartitionRetention::expireProducers);
+            repeat(loop, settings.retentionCheckIntervalMs(), partition -> partition
+                    .retention()
+                    .retain());
+            repeat(loop, settings.producerIdExpirationCheckIntervalMs(), partition -> partition
+                    .retention()
+                    .expireProducers());
+            if (cluster != null) {
+                repeat(loop, ISR_REVIEW_INTERVAL_MS, partition -> partition
+                        .replication()
+                        .review());
+            }
         }
         scheduleProbe(loops.get(0));
         cleaner.start();
@@ -173,6 +198,11 @@ public final class Partitions implements ImageSubscriber {
                 .toList();
     }
 
+    /** Returns one disk for each of log.dirs. */
+    public List<Disk> disks() {
+        return directories.disks();
+    }
+
     /** Returns the paths of log.dirs. */
     public List<String> logDirs() {
         return directories.disks().stream().map(disk -> disk.describe("")).toList();
@@ -201,15 +231,15 @@ public final class Partitions implements ImageSubscriber {
         Countdown countdown = new Countdown(ready);
         ClusterImage after = change.after();
         directories.cordon(settings.cordonedLogDirs().of(after, settings.nodeId()));
-        if (first) {
+        if (first && cluster == null) {
             warnOfMissingPartitions(after);
         }
         BrokerConfigLayers brokerConfigs = BrokerConfigLayers.of(after, settings.nodeId(), settings.brokerConfigs());
+        // Deletions come first: the same change may create another topic of the same name.
+        change.changedTopics().stream().filter(id -> after.topic(id) == null).forEach(id -> delete(id, countdown));
         for (Uuid id : change.changedTopics()) {
             TopicImage topic = after.topic(id);
-            if (topic == null) {
-                delete(id, countdown);
-            } else {
+            if (topic != null) {
                 update(topic, brokerConfigs, countdown);
             }
         }
@@ -234,7 +264,7 @@ public final class Partitions implements ImageSubscriber {
     private void warnOfStrays(ClusterImage image) {
         List<String> strays = directories.strays((name, partition) -> {
             TopicImage topic = image.topic(name);
-            return topic != null && topic.partition(partition) != null;
+            return topic != null && find(topic.id(), partition) != null;
         });
         if (!strays.isEmpty()) {
             LOG.warn("found directories of unknown topics; delete or move them directories={}", strays);
@@ -273,7 +303,10 @@ public final class Partitions implements ImageSubscriber {
         for (PartitionImage image : topic.partitions()) {
             int number = image.partition();
             Partition existing = number < before.length ? before[number] : null;
-            if (existing != null) {
+            if (existing != null && !image.replicas().contains(settings.nodeId())) {
+                countdown.acquire();
+                deleter.delete(existing, countdown::release);
+            } else if (existing != null) {
                 after[number] = existing;
                 countdown.acquire();
                 existing.loop().execute(() -> {
@@ -282,6 +315,9 @@ public final class Partitions implements ImageSubscriber {
                 });
             } else if (image.replicas().contains(settings.nodeId())) {
                 Partition partition = create(topic, image, config);
+                if (cluster != null) {
+                    partition.join(cluster);
+                }
                 after[number] = partition;
                 created.add(partition);
                 moves.onCreated(partition);
@@ -314,11 +350,14 @@ public final class Partitions implements ImageSubscriber {
         return loops.get(Math.floorMod(id.topicId().hashCode() + id.partition(), loops.size()));
     }
 
-    static void close(TopicIdPartition id, PartitionLog log) {
+    /** Returns whether the log is flushed. */
+    static boolean close(TopicIdPartition id, PartitionLog log) {
         try {
             log.close();
+            return true;
         } catch (IOException e) {
             LOG.error("can't close the log partition={} error={}", id.topicPartition(), e.toString());
+            return false;
         }
     }
 
@@ -336,12 +375,10 @@ public final class Partitions implements ImageSubscriber {
     }
 
     /** Runs a task regularly for every partition of the loop. */
-    private void repeat(Loop loop, long intervalMs, Consumer<PartitionRetention> task) {
+    private void repeat(Loop loop, long intervalMs, Consumer<Partition> task) {
         loop.schedule(loop.nowMs() + intervalMs, () -> {
             if (!closing) {
-                all().stream()
-                        .filter(partition -> partition.loop() == loop)
-                        .forEach(partition -> task.accept(partition.retention()));
+                all().stream().filter(partition -> partition.loop() == loop).forEach(task);
                 repeat(loop, intervalMs, task);
             }
         });
@@ -362,10 +399,13 @@ public final class Partitions implements ImageSubscriber {
                     .loop()
                     .execute(() -> partition.retire(log -> moves.end(partition, false, () -> {
                         if (log == null) {
+                            closeFailed = true;
                             countdown.release();
                         } else {
                             diskPool.execute(() -> {
-                                close(partition.id(), log);
+                                if (!close(partition.id(), log)) {
+                                    closeFailed = true;
+                                }
                                 countdown.release();
                             });
                         }
@@ -373,6 +413,11 @@ public final class Partitions implements ImageSubscriber {
         }
         byTopic.clear();
         countdown.release();
+    }
+
+    /** Returns whether {@link #close(Runnable)} has flushed the log of every partition. */
+    public boolean closedCleanly() {
+        return !closeFailed;
     }
 
     /** Runs a task when every acquisition was released. Starts with one acquisition. */

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,7 @@ public final class PendingFetch {
      *
      * @param seenEnd the readable end at the time of the read; if it has moved since, there are more records
      */
-    public record Watch(Partition partition, IsolationLevel isolation, long seenEnd) {}
+    public record Watch(Partition partition, ReadLimit limit, long seenEnd) {}
 
     private PendingFetch(Loop home, List<Watch> watches, long missingBytes, Attempt attempt) {
         this.home = home;

@@ -3,7 +3,6 @@ package dev.millrace.broker.partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.kafka.common.IsolationLevel;
 
 /**
  * Owns the fetches that wait for records of one partition. Bounded by the number of connections, each of which has at
@@ -12,6 +11,7 @@ import org.apache.kafka.common.IsolationLevel;
 final class PendingFetches {
 
     private final List<Watcher> watchers = new ArrayList<>(2);
+    private long logEnd;
     private long highWatermark;
     private long lastStableOffset;
     private long appendedBytes;
@@ -20,21 +20,21 @@ final class PendingFetches {
     /** A waiting fetch, and the bytes that it already counts. */
     private static final class Watcher {
         private final PendingFetch fetch;
-        private final boolean committedOnly;
+        private final ReadLimit limit;
         private long seenEnd;
         private long seenBytes;
 
-        Watcher(PendingFetch fetch, boolean committedOnly, long seenEnd, long seenBytes) {
+        Watcher(PendingFetch fetch, ReadLimit limit, long seenEnd, long seenBytes) {
             this.fetch = fetch;
-            this.committedOnly = committedOnly;
+            this.limit = limit;
             this.seenEnd = seenEnd;
             this.seenBytes = seenBytes;
         }
     }
 
     void add(PendingFetch fetch, PendingFetch.Watch watch) {
-        boolean committedOnly = watch.isolation() == IsolationLevel.READ_COMMITTED;
-        Watcher watcher = new Watcher(fetch, committedOnly, end(committedOnly), appendedBytes);
+        ReadLimit limit = watch.limit();
+        Watcher watcher = new Watcher(fetch, limit, end(limit), appendedBytes);
         watchers.add(watcher);
         if (watcher.seenEnd != watch.seenEnd()) {
             // The readable end has moved since the read; by how many bytes is unknown.
@@ -48,20 +48,26 @@ final class PendingFetches {
         }
     }
 
-    /** Counts appended bytes that are not readable yet. */
-    void onAppended(long bytes) {
+    /** Counts appended bytes, which only followers may read yet. */
+    void onAppended(long bytes, long newLogEnd) {
         appendedBytes += bytes;
+        logEnd = newLogEnd;
+        wakeMoved();
     }
 
     /** Notifies the waiting fetches that readers may read up to these offsets. */
     void onReadable(long newHighWatermark, long newLastStableOffset) {
         highWatermark = newHighWatermark;
         lastStableOffset = newLastStableOffset;
+        wakeMoved();
+    }
+
+    private void wakeMoved() {
         if (watchers.isEmpty()) {
             return;
         }
         wake(watcher -> {
-            long end = end(watcher.committedOnly);
+            long end = end(watcher.limit);
             if (end != watcher.seenEnd) {
                 long bytes = appendedBytes - watcher.seenBytes;
                 watcher.seenEnd = end;
@@ -93,8 +99,8 @@ final class PendingFetches {
         watchers.removeIf(watcher -> watcher.fetch.isDone());
     }
 
-    private long end(boolean committedOnly) {
-        return committedOnly ? lastStableOffset : highWatermark;
+    private long end(ReadLimit limit) {
+        return limit.choose(logEnd, highWatermark, lastStableOffset);
     }
 
     /** Returns the number of waiting fetches. */

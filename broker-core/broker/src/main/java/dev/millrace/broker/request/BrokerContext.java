@@ -2,7 +2,8 @@ package dev.millrace.broker.request;
 
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
+import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
@@ -36,7 +37,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 public record BrokerContext(
         int nodeId,
-        ClusterMetadata metadata,
+        MetadataService metadata,
         Uuid metadataDirectory,
         Partitions partitions,
         Map<String, String> brokerConfigs,
@@ -87,10 +88,20 @@ public record BrokerContext(
 
     /**
      * Returns the partition as clients see it: without a leader while its log directory on this broker is offline, as
-     * in Apache Kafka (KIP-858).
+     * in Apache Kafka (KIP-858). A follower that stands in for its leader appears as the leader.
      */
     public PartitionImage visible(TopicImage topic, PartitionImage partition) {
-        if (!partitions.isOffline(topic.id(), partition.partition())) {
+        Partition replica = partitions.find(topic.id(), partition.partition());
+        if (replica != null && replica.follower().standsIn()) {
+            return new PartitionImage(
+                    partition.partition(),
+                    nodeId,
+                    partition.leaderEpoch(),
+                    partition.partitionEpoch(),
+                    partition.replicas(),
+                    partition.isr());
+        }
+        if (replica == null || !replica.isOffline()) {
             return partition;
         }
         return new PartitionImage(
@@ -99,14 +110,19 @@ public record BrokerContext(
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
                 partition.replicas(),
-                partition.isr().stream().filter(replica -> replica != nodeId).toList());
+                partition.isr().stream().filter(member -> member != nodeId).toList());
     }
 
-    /** Returns the replicas whose broker is not registered, or whose log directory has failed. */
+    /** Returns the replicas whose broker is fenced or not registered, or whose log directory has failed. */
     public List<Integer> offlineReplicas(TopicImage topic, PartitionImage partition, ClusterImage image) {
         boolean offlineHere = partitions.isOffline(topic.id(), partition.partition());
         return partition.replicas().stream()
-                .filter(replica -> image.broker(replica) == null || (offlineHere && replica == nodeId))
+                .filter(replica -> {
+                    BrokerImage broker = image.liveBroker(replica);
+                    return broker == null
+                            || !broker.hasOnline(partition.directoryOf(replica))
+                            || (offlineHere && replica == nodeId);
+                })
                 .toList();
     }
 

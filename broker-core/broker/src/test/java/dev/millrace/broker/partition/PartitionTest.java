@@ -337,11 +337,11 @@ class PartitionTest {
         void answers_acks_all_when_every_in_sync_replica_has_the_records() {
             RecordedCallback<AppendResult> callback = replica.append(-1, "a", "b");
 
-            replica.partition.replication().onFollowerFetch(2, 2);
+            replica.fetchedBy(2, 2);
             assertThat(callback.isOpen()).isTrue();
-            replica.partition.replication().onFollowerFetch(3, 1);
+            replica.fetchedBy(3, 1);
             assertThat(callback.isOpen()).isTrue();
-            replica.partition.replication().onFollowerFetch(3, 2);
+            replica.fetchedBy(3, 2);
 
             assertThat(callback.answer().lastOffset()).isEqualTo(1);
             assertThat(replica.partition.highWatermark()).isEqualTo(2);
@@ -362,7 +362,7 @@ class PartitionTest {
         @Test
         void stops_waiting_for_a_replica_that_leaves_the_isr() {
             RecordedCallback<AppendResult> callback = replica.append(-1, "a");
-            replica.partition.replication().onFollowerFetch(2, 1);
+            replica.fetchedBy(2, 1);
 
             replica.partition.onImage(TestPartition.image(0, List.of(1, 2)), replica.config());
 
@@ -373,8 +373,8 @@ class PartitionTest {
         void answers_appends_in_order_up_to_the_high_watermark() {
             RecordedCallback<AppendResult> first = replica.append(-1, "a");
             RecordedCallback<AppendResult> second = replica.append(-1, "b");
-            replica.partition.replication().onFollowerFetch(2, 2);
-            replica.partition.replication().onFollowerFetch(3, 1);
+            replica.fetchedBy(2, 2);
+            replica.fetchedBy(3, 1);
 
             assertThat(first.isOpen()).isFalse();
             assertThat(second.isOpen()).isTrue();
@@ -402,8 +402,8 @@ class PartitionTest {
         @Test
         void never_lowers_the_high_watermark() {
             replica.append(1, "a");
-            replica.partition.replication().onFollowerFetch(2, 1);
-            replica.partition.replication().onFollowerFetch(3, 1);
+            replica.fetchedBy(2, 1);
+            replica.fetchedBy(3, 1);
 
             replica.partition.onImage(TestPartition.image(1, List.of(1, 2, 3)), replica.config());
 

@@ -27,7 +27,7 @@ class PendingFetchTest {
 
     private void start(IsolationLevel isolation, long seenEnd, long missingBytes) {
         PendingFetch.start(
-                List.of(new PendingFetch.Watch(replica.partition, isolation, seenEnd)),
+                List.of(new PendingFetch.Watch(replica.partition, ReadLimit.of(isolation), seenEnd)),
                 missingBytes,
                 replica.loop.nowMs() + 500,
                 this::tryAnswer);
@@ -126,7 +126,7 @@ class PendingFetchTest {
         replica.append(1, "a");
         start(READ_UNCOMMITTED, 0, 1);
 
-        replica.partition.replication().onFollowerFetch(2, 1);
+        replica.fetchedBy(2, 1);
 
         assertThat(attempts).containsExactly("try");
     }
@@ -154,8 +154,8 @@ class PendingFetchTest {
         TestPartition other = TestPartition.alone();
         PendingFetch.start(
                 List.of(
-                        new PendingFetch.Watch(replica.partition, READ_UNCOMMITTED, 0),
-                        new PendingFetch.Watch(other.partition, READ_UNCOMMITTED, 0)),
+                        new PendingFetch.Watch(replica.partition, ReadLimit.of(READ_UNCOMMITTED), 0),
+                        new PendingFetch.Watch(other.partition, ReadLimit.of(READ_UNCOMMITTED), 0)),
                 1,
                 replica.loop.nowMs() + 500,
                 this::tryAnswer);

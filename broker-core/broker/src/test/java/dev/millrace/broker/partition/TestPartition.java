@@ -114,6 +114,10 @@ final class TestPartition implements PartitionListener {
         partition.onImage(image(0, List.of(1)), config(Map.of("transaction.partition.verification.enable", "false")));
     }
 
+    void fetchedBy(int follower, long offset) {
+        partition.onFollowerFetch(new FollowerFetch(follower, 1, partition.leaderEpoch(), offset, 0));
+    }
+
     static PartitionImage image(int leaderEpoch, List<Integer> isr) {
         return new PartitionImage(0, 1, leaderEpoch, leaderEpoch, List.of(1, 2, 3), isr);
     }

@@ -47,12 +47,10 @@ public final class TransactionEffectHandler implements EffectHandler<Transaction
                 term.tell(new WriteMarkersResult(write.transactionalId(), write.deliveryId(), results));
             }
         };
-        for (TopicPartition partition : write.partitions()) {
-            markerWriter.write(partition, write.marker(), outcome -> {
-                results.put(partition, settled(outcome));
-                arrived.run();
-            });
-        }
+        markerWriter.writeAll(write.partitions(), write.marker(), (partition, outcome) -> {
+            results.put(partition, settled(outcome));
+            arrived.run();
+        });
         arrived.run();
     }
 

@@ -1,6 +1,8 @@
 package dev.millrace.broker.coordination.transaction;
 
 import dev.millrace.broker.coordinator.transaction.TransactionMarker;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -16,4 +18,10 @@ public interface TransactionMarkerWriter {
      *     when the partition does not exist, or the error of the append
      */
     void write(TopicPartition partition, TransactionMarker marker, Consumer<Errors> outcome);
+
+    /** Appends a marker to several partitions. */
+    default void writeAll(
+            Set<TopicPartition> partitions, TransactionMarker marker, BiConsumer<TopicPartition, Errors> outcomes) {
+        partitions.forEach(partition -> write(partition, marker, error -> outcomes.accept(partition, error)));
+    }
 }

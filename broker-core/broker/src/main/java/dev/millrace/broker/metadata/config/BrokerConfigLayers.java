@@ -27,6 +27,12 @@ public record BrokerConfigLayers(
                 fixed);
     }
 
+    /** Returns a limit in bytes per second that can be set at runtime only; {@link Long#MAX_VALUE} if it is not set. */
+    public long rateLimit(String name) {
+        String value = dynamic.getOrDefault(name, dynamicDefault.get(name));
+        return value == null ? Long.MAX_VALUE : Long.parseLong(value.strip());
+    }
+
     /** The configs of one source. */
     public record Layer(Source source, Map<String, String> configs) {}
 

@@ -30,7 +30,7 @@ import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Decides on {@link AlterConfigs}. */
-final class ConfigAlteration {
+public final class ConfigAlteration {
 
     private final ClusterImage image;
     private final ControllerSettings settings;
@@ -43,7 +43,17 @@ final class ConfigAlteration {
         this.policies = policies;
     }
 
+    /** Returns the outcomes that the command would have without policies. */
+    public static List<AlterConfigs.Outcome> validate(
+            AlterConfigs command, ClusterImage image, ControllerSettings settings) {
+        return new ConfigAlteration(image, settings, Policies.NONE).alterAll(command);
+    }
+
     Decision<MetadataEvent> decide(AlterConfigs command) {
+        return decision.answer(command.callback(), alterAll(command)).build();
+    }
+
+    private List<AlterConfigs.Outcome> alterAll(AlterConfigs command) {
         Map<ConfigResource, Integer> counts = new HashMap<>();
         command.resources().forEach(alteration -> counts.merge(alteration.resource(), 1, Integer::sum));
         List<AlterConfigs.Outcome> outcomes = new ArrayList<>();
@@ -59,7 +69,7 @@ final class ConfigAlteration {
             }
             outcomes.add(new AlterConfigs.Outcome(alteration.resource(), error));
         }
-        return decision.answer(command.callback(), List.copyOf(outcomes)).build();
+        return List.copyOf(outcomes);
     }
 
     private void alter(AlterConfigs.Alteration alteration, boolean validateOnly) {

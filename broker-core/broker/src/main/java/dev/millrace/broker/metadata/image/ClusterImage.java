@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public final class ClusterImage {
         return clusterId;
     }
 
-    /** Returns the number of log entries that are applied. */
+    /** Returns the number of log entries that are applied; in a cluster, the offset of the last one. */
     public long version() {
         return version;
     }
@@ -70,6 +71,19 @@ public final class ClusterImage {
         return brokers.get(id);
     }
 
+    /** Returns the broker, or null if it is fenced or not registered. */
+    public @Nullable BrokerImage liveBroker(int id) {
+        BrokerImage broker = brokers.get(id);
+        return broker == null || broker.isFenced() ? null : broker;
+    }
+
+    /** Returns the address of a registered broker's listener, or null. */
+    public @Nullable Node address(int id, String listener) {
+        BrokerImage broker = brokers.get(id);
+        BrokerImage.Endpoint endpoint = broker == null ? null : broker.endpoint(listener);
+        return endpoint == null ? null : new Node(id, endpoint.host(), endpoint.port());
+    }
+
     public Collection<BrokerImage> brokers() {
         return List.copyOf(brokers.values());
     }
@@ -82,6 +96,13 @@ public final class ClusterImage {
     /** Returns the topic, or null if it does not exist. */
     public @Nullable TopicImage topic(Uuid id) {
         return topicsById.get(id);
+    }
+
+    /** Returns the leader of a partition; {@link PartitionImage#NO_LEADER} also if it does not exist. */
+    public int leaderOf(String topicName, int number) {
+        TopicImage topic = topic(topicName);
+        PartitionImage partition = topic == null ? null : topic.partition(number);
+        return partition == null ? PartitionImage.NO_LEADER : partition.leader();
     }
 
     /** Returns all topics, in no particular order. */

@@ -57,10 +57,7 @@ public final class ImageBuilder {
         } else if (event instanceof MetadataEvent.ConfigChanged changed) {
             applyConfig(changed);
         } else if (event instanceof MetadataEvent.BrokerRegistered registered) {
-            if (brokers == null) {
-                brokers = new TreeMap<>(base.brokersById());
-            }
-            brokers.put(registered.broker().id(), registered.broker());
+            openBrokers().put(registered.broker().id(), registered.broker());
         } else if (event instanceof MetadataEvent.FeatureLevelChanged changed) {
             if (features == null) {
                 features = new TreeMap<>(base.features());
@@ -73,6 +70,17 @@ public final class ImageBuilder {
         } else if (event instanceof MetadataEvent.UserScramCredentialChanged changed) {
             clients = clients.withCredential(changed.user(), changed.mechanism(), changed.credential());
         }
+    }
+
+    public void removeBroker(int id) {
+        openBrokers().remove(id);
+    }
+
+    private Map<Integer, BrokerImage> openBrokers() {
+        if (brokers == null) {
+            brokers = new TreeMap<>(base.brokersById());
+        }
+        return brokers;
     }
 
     private void applyConfig(MetadataEvent.ConfigChanged event) {

@@ -8,8 +8,12 @@ import dev.millrace.broker.log.config.CorruptionPolicy;
 import dev.millrace.broker.log.config.LogConfig;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.disk.DiskFullException;
+import dev.millrace.broker.metadata.ClusterMetadata;
 import dev.millrace.broker.metadata.MetadataEntry;
 import dev.millrace.broker.metadata.MetadataLog;
+import dev.millrace.broker.metadata.controller.Controller;
+import dev.millrace.broker.metadata.controller.ControllerSettings;
+import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.statemachine.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +24,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the metadata log of a single-node cluster. An entry counts as committed once it is flushed to disk; entries
+ * Keeps the metadata log of a standalone node. An entry counts as committed once it is flushed to disk; entries
  * that arrive during a flush share the next one. Metadata loop only; flushes run on the disk pool.
  */
 public final class SingleNodeMetadataLog implements MetadataLog {
@@ -79,6 +84,18 @@ public final class SingleNodeMetadataLog implements MetadataLog {
         LogConfig config = LogConfig.unlimited(SEGMENT_BYTES, ENTRY_BYTES_MAX);
         PartitionLog log = PartitionLog.open(disk, DIRECTORY, config, loop.nowMs(), CorruptionPolicy.REFUSE);
         return new SingleNodeMetadataLog(loop, diskPool, disk, log);
+    }
+
+    /** Returns the image that the log leads to. Blocks on disk I/O; any thread. */
+    public static ClusterImage readImage(Disk disk, String clusterId, Loop loop) throws IOException {
+        try (SingleNodeMetadataLog log = open(disk, loop, Runnable::run)) {
+            ClusterMetadata replayed = new ClusterMetadata(
+                    loop,
+                    log,
+                    new Controller(ClusterImage.empty(clusterId), ControllerSettings.DEFAULT, () -> Uuid.ZERO_UUID));
+            replayed.start(() -> {});
+            return replayed.image();
+        }
     }
 
     @Override

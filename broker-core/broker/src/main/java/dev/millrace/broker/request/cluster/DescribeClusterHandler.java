@@ -50,13 +50,14 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         }
         for (BrokerImage broker : image.brokers()) {
             BrokerImage.Endpoint endpoint = broker.endpoint(request.peer().listener());
-            if (endpoint != null) {
+            if (endpoint != null && (!broker.isFenced() || request.body().data().includeFencedBrokers())) {
                 response.brokers()
                         .add(new DescribeClusterBroker()
                                 .setBrokerId(broker.id())
                                 .setHost(endpoint.host())
                                 .setPort(endpoint.port())
-                                .setRack(broker.rack()));
+                                .setRack(broker.rack())
+                                .setIsFenced(broker.isFenced()));
             }
         }
         callback.answer(response);

@@ -64,10 +64,10 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
                     }
                     outstanding.incrementAndGet();
                     work.computeIfAbsent(partition.loop(), loop -> new ArrayList<>())
-                            .add(() -> {
-                                delete(partition, offset, result);
-                                oneDone.run();
-                            });
+                            .add(() -> partition
+                                    .retention()
+                                    .deleteRecords(
+                                            offset, request.body().data().timeoutMs(), filling(result, oneDone)));
                 } catch (ApiException e) {
                     result.setErrorCode(Errors.forException(e).code());
                 }
@@ -89,11 +89,15 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
         return offsets;
     }
 
-    private static void delete(Partition partition, long offset, DeleteRecordsPartitionResult result) {
-        try {
-            result.setLowWatermark(partition.retention().deleteRecords(offset));
-        } catch (ApiException e) {
-            result.setErrorCode(Errors.forException(e).code());
-        }
+    private static ResponseCallback<Long> filling(DeleteRecordsPartitionResult result, Runnable done) {
+        return ResponseCallback.of(
+                lowWatermark -> {
+                    result.setLowWatermark(lowWatermark);
+                    done.run();
+                },
+                error -> {
+                    result.setErrorCode(Errors.forException(error).code());
+                    done.run();
+                });
     }
 }

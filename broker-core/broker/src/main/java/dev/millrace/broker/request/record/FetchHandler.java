@@ -66,7 +66,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
         private final ResponseCallback<FetchResponseData> callback;
         private final FetchContext fetch;
         private final List<FetchRequestData.FetchTopic> wanted;
-        private final IsolationLevel isolation;
+        private final FetchReader reader;
         private final int maxBytes;
         private final int minBytes;
 
@@ -76,7 +76,10 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
             this.callback = callback;
             this.fetch = fetch;
             this.wanted = fetch.partitionsToFetch();
-            this.isolation = Isolation.of(request.body().data().isolationLevel());
+            IsolationLevel isolation = Isolation.of(request.body().data().isolationLevel());
+            this.reader = request.body().isFromFollower()
+                    ? new FollowerReader(context, request.body())
+                    : new ConsumerReader(context, request.body(), isolation);
             this.maxBytes = Math.min(request.body().maxBytes(), bytesMax(request));
             this.minBytes = Math.min(request.body().minBytes(), maxBytes);
         }
@@ -86,7 +89,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
          * would be throttled forever.
          */
         private int bytesMax(ApiRequest<FetchRequest> request) {
-            if (context.quotas().isEmpty()) {
+            if (!hasQuota()) {
                 return context.fetchBytesMax();
             }
             double quota = context.quotas()
@@ -94,9 +97,13 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
             return (int) Math.min(context.fetchBytesMax(), Math.max(1, quota));
         }
 
+        private boolean hasQuota() {
+            return !context.quotas().isEmpty() && !request.body().isFromFollower();
+        }
+
         void start() {
             long maxWaitMs = request.body().maxWait();
-            Attempt attempt = new Attempt();
+            Attempt attempt = new Attempt(maxWaitMs <= 0);
             if (maxWaitMs <= 0 || attempt.isEnough()) {
                 answer(attempt);
                 return;
@@ -108,7 +115,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
         }
 
         private long tryAnswer(boolean last) {
-            Attempt attempt = new Attempt();
+            Attempt attempt = new Attempt(last);
             if (last || attempt.isEnough()) {
                 answer(attempt);
                 return 0;
@@ -118,7 +125,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
         }
 
         private void answer(Attempt attempt) {
-            int throttleTimeMs = context.quotas().isEmpty() ? 0 : useQuota(attempt);
+            int throttleTimeMs = hasQuota() ? useQuota(attempt) : 0;
             if (throttleTimeMs > 0) {
                 // The client gets an empty response now, and fetches the same records again after the throttle time.
                 attempt.release();
@@ -145,16 +152,19 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
             private final ClusterImage image = context.image();
             private final List<FetchedRecords> found = new ArrayList<>();
             private final List<PendingFetch.Watch> watches = new ArrayList<>();
+            private final boolean last;
             private long bytes;
             private boolean urgent;
 
-            Attempt() {
+            Attempt(boolean last) {
+                this.last = last;
                 try {
                     wanted.forEach(this::read);
                 } catch (RuntimeException e) {
                     release();
                     throw e;
                 }
+                reader.onAttempt(last || isEnough());
             }
 
             /** Returns whether to answer without waiting for more records. */
@@ -180,7 +190,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                     try {
                         known = topic(topic);
                         Partition partition = context.partition(known, wanted.partition());
-                        checkReplica(partition, wanted);
+
                         data = read(partition, wanted);
                     } catch (ApiException e) {
                         urgent = true;
@@ -197,31 +207,28 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                 return context.topic(topic.topic(), topic.topicId());
             }
 
-            private void checkReplica(Partition partition, FetchRequestData.FetchPartition wanted) {
-                int replica = FetchRequest.replicaId(request.body().data());
-                if (replica >= 0) {
-                    partition.reads().requireLeading(wanted.currentLeaderEpoch());
-                    throw new NotLeaderOrFollowerException("Broker " + replica + " is not a replica of the partition.");
-                }
-            }
-
             private PartitionData read(Partition partition, FetchRequestData.FetchPartition wanted) {
                 int limit = (int) Math.min(wanted.partitionMaxBytes(), Math.max(0, maxBytes - bytes));
-                FetchedRecords records = partition
-                        .reads()
-                        .read(
-                                wanted.fetchOffset(),
-                                limit,
-                                bytes == 0,
-                                isolation,
-                                wanted.currentLeaderEpoch(),
-                                wanted.lastFetchedEpoch());
+                int preferred = reader.preferredReplica(partition, wanted);
+                boolean redirects = preferred != FetchReader.NO_REPLICA;
+                FetchedRecords records =
+                        reader.read(partition, wanted, redirects ? 0 : limit, bytes == 0 && !redirects);
+                if (last
+                        && records.sizeInBytes() == 0
+                        && partition.mayBeOutdated()
+                        && !request.body().isFromFollower()) {
+                    records.release();
+                    throw new NotLeaderOrFollowerException("Another broker may have newer records.");
+                }
                 found.add(records);
-                watches.add(new PendingFetch.Watch(partition, isolation, records.readableEnd()));
+                reader.watch(partition, wanted, records, watches);
+                urgent |= redirects
+                        || (request.body().isFromFollower() && wanted.highWatermark() < records.highWatermark());
                 bytes += records.sizeInBytes();
                 // partitionResponse sets empty records, which clients handle better than null.
                 PartitionData data = FetchResponse.partitionResponse(wanted.partition(), Errors.NONE)
                         .setHighWatermark(records.highWatermark())
+                        .setPreferredReadReplica(preferred)
                         .setLastStableOffset(records.lastStableOffset())
                         .setLogStartOffset(records.logStartOffset())
                         .setAbortedTransactions(aborted(records.abortedTransactions()));

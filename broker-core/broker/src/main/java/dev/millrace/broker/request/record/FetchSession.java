@@ -148,6 +148,7 @@ final class FetchSession {
         boolean changed = hasRecords
                 || result.errorCode() != Errors.NONE.code()
                 || FetchResponse.isDivergingEpoch(result)
+                || FetchResponse.isPreferredReplica(result)
                 || result.highWatermark() != partition.sentHighWatermark
                 || result.logStartOffset() != partition.sentLogStart;
         remember(partition, result);

@@ -16,6 +16,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -35,6 +36,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOff
     private static final TimestampOffset NOTHING = new TimestampOffset(-1, -1, Partition.NO_EPOCH);
 
     private static final int LEADER_EPOCH_VERSION_MIN = 4;
+    private static final int NOT_AVAILABLE_VERSION_MIN = 5;
 
     private final BrokerContext context;
 
@@ -96,11 +98,20 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOff
             }
             checkVersion(wanted.timestamp(), request.version());
             Partition partition = context.partition(context.topic(topic), wanted.partitionIndex());
-            TimestampOffset found = find(partition, wanted, isolation);
+            boolean followerAsksForEnd =
+                    request.body().replicaId() >= 0 && wanted.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP;
+            TimestampOffset found = followerAsksForEnd
+                    ? partition.reads().logEnd(wanted.currentLeaderEpoch())
+                    : find(partition, wanted, isolation);
             if (request.version() >= LEADER_EPOCH_VERSION_MIN) {
                 answer.setLeaderEpoch(found.leaderEpoch());
             }
             return answer.setTimestamp(found.timestampMs()).setOffset(found.offset());
+        } catch (OffsetNotAvailableException e) {
+            return answer.setErrorCode((request.version() >= NOT_AVAILABLE_VERSION_MIN
+                            ? Errors.OFFSET_NOT_AVAILABLE
+                            : Errors.LEADER_NOT_AVAILABLE)
+                    .code());
         } catch (ApiException e) {
             return answer.setErrorCode(Errors.forException(e).code());
         }

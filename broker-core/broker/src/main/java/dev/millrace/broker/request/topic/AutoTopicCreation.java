@@ -1,6 +1,6 @@
 package dev.millrace.broker.request.topic;
 
-import dev.millrace.broker.metadata.ClusterMetadata;
+import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.internals.Topic;
  */
 public final class AutoTopicCreation {
 
-    private final ClusterMetadata metadata;
+    private final MetadataService metadata;
     private final boolean enabled;
     private final Map<String, CreateTopics.NewTopic> internalTopics;
 
@@ -29,7 +29,7 @@ public final class AutoTopicCreation {
      * @param internalTopics the specifications of the internal topics
      */
     public AutoTopicCreation(
-            ClusterMetadata metadata, boolean enabled, Collection<CreateTopics.NewTopic> internalTopics) {
+            MetadataService metadata, boolean enabled, Collection<CreateTopics.NewTopic> internalTopics) {
         this.metadata = metadata;
         this.enabled = enabled;
         this.internalTopics = new ConcurrentHashMap<>();

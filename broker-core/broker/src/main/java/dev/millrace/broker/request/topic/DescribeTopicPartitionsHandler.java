@@ -8,7 +8,6 @@ import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.AuthorizedOperations;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import java.util.List;
 import java.util.TreeSet;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -122,7 +121,10 @@ final class DescribeTopicPartitionsHandler
         for (PartitionImage known : topic.partitions().subList(Math.min(first, last), last)) {
             PartitionImage partition = context.visible(topic, known);
             // The last in-sync replicas can lead again without data loss (KIP-966).
-            List<Integer> eligible = partition.isr().isEmpty() ? known.isr() : List.of();
+            PartitionImage.Recovery recovery =
+                    partition.isr().isEmpty() && !known.isr().isEmpty()
+                            ? new PartitionImage.Recovery(known.isr(), known.isr(), false)
+                            : known.recovery();
             answer.partitions()
                     .add(new DescribeTopicPartitionsResponsePartition()
                             .setErrorCode(MetadataHandler.leaderError(partition, image, listener)
@@ -132,8 +134,8 @@ final class DescribeTopicPartitionsHandler
                             .setLeaderEpoch(partition.leaderEpoch())
                             .setReplicaNodes(partition.replicas())
                             .setIsrNodes(partition.isr())
-                            .setEligibleLeaderReplicas(eligible)
-                            .setLastKnownElr(eligible)
+                            .setEligibleLeaderReplicas(recovery.eligible())
+                            .setLastKnownElr(recovery.lastKnownEligible())
                             .setOfflineReplicas(context.offlineReplicas(topic, known, image)));
         }
         return answer;

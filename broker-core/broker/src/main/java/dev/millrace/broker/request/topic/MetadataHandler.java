@@ -117,7 +117,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         }
         for (BrokerImage broker : image.brokers()) {
             BrokerImage.Endpoint endpoint = broker.endpoint(listener);
-            if (endpoint != null) {
+            if (endpoint != null && !broker.isFenced()) {
                 response.brokers()
                         .add(new MetadataResponseBroker()
                                 .setNodeId(broker.id())

@@ -1,0 +1,118 @@
+package dev.millrace.broker.metadata;
+
+import dev.millrace.broker.metadata.image.BrokerImage;
+import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.ImageChange;
+import dev.millrace.broker.metadata.image.ImageSubscriber;
+import dev.millrace.broker.metadata.image.ImageSubscribers;
+import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.statemachine.Loop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Passes the quorum's images to a broker's subscribers, starting with the first that has this process's registration. Earlier images may still
+ * list the broker as a leader or in an ISR, although its restart has lost records. Metadata loop only, unless a method says otherwise.
+ */
+public final class ImagePublisher {
+    private static final long APPLY_WAIT_MS_MAX = 2_000;
+
+    private record Waiter(long version, Runnable task) {}
+
+    private final Loop loop;
+    private final int nodeId;
+    private final Uuid incarnation;
+    private final ImageSubscribers subscribers = new ImageSubscribers();
+    private final CompletableFuture<Void> firstApplied = new CompletableFuture<>();
+
+    /** The versions before the changes that subscribers are still applying. */
+    private final NavigableSet<Long> applying = new TreeSet<>();
+
+    private final List<Waiter> waiters = new ArrayList<>();
+    private volatile ClusterImage image;
+    private boolean publishing;
+    private boolean stopped;
+
+    public ImagePublisher(Loop loop, String clusterId, int nodeId, Uuid incarnation) {
+        this.loop = loop;
+        this.nodeId = nodeId;
+        this.incarnation = incarnation;
+        this.image = ClusterImage.empty(clusterId);
+    }
+
+    /** Any thread. */
+    public ClusterImage image() {
+        return image;
+    }
+
+    public void subscribe(ImageSubscriber subscriber) {
+        subscribers.add(subscriber);
+    }
+
+    /** Completes on the loop when all subscribers have applied their first image. Any thread. */
+    public CompletableFuture<Void> firstApplied() {
+        return firstApplied;
+    }
+
+    public void onChange(ImageChange change) {
+        image = change.after();
+        BrokerImage own = image.broker(nodeId);
+        if (own == null || !own.incarnation().equals(incarnation)) {
+            // Roles in later images are those of the process that has replaced this one.
+            stopped |= publishing;
+        } else if (!stopped) {
+            publish(publishing ? change : whole(), !publishing);
+        }
+    }
+
+    private ImageChange whole() {
+        Set<Uuid> topics = image.topics().stream().map(TopicImage::id).collect(Collectors.toSet());
+        return new ImageChange(ClusterImage.empty(image.clusterId()), image, topics, true, true);
+    }
+
+    private void publish(ImageChange change, boolean first) {
+        long versionBefore = change.before().version();
+        publishing = true;
+        applying.add(versionBefore);
+        subscribers.onImage(
+                change,
+                () -> loop.execute(() -> {
+                    applying.remove(versionBefore);
+                    if (first && !stopped) {
+                        firstApplied.complete(null);
+                    }
+                    releaseWaiters();
+                }));
+    }
+
+    /** Runs a task when the subscribers have applied a version, or after a short time without it. */
+    public void whenApplied(long version, Runnable task) {
+        Waiter waiter = new Waiter(version, task);
+        waiters.add(waiter);
+        loop.scheduleIn(APPLY_WAIT_MS_MAX, () -> release(waiter));
+        releaseWaiters();
+    }
+
+    private void releaseWaiters() {
+
+        List.copyOf(waiters).stream()
+                .filter(waiter -> waiter.version() <= (applying.isEmpty() ? image.version() : applying.first()))
+                .forEach(this::release);
+    }
+
+    private void release(Waiter waiter) {
+        if (waiters.remove(waiter)) {
+            waiter.task().run();
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+    }
+}

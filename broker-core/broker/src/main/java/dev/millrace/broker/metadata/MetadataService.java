@@ -1,0 +1,21 @@
+package dev.millrace.broker.metadata;
+
+import dev.millrace.broker.metadata.command.MetadataCommand;
+import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.ImageSubscriber;
+
+/** A broker's access to the metadata, whether its controller is local or a quorum. */
+public interface MetadataService {
+
+    /** Returns the latest committed image. Any thread. */
+    ClusterImage image();
+
+    /** Adds a subscriber. Call before the first image is published. */
+    void subscribe(ImageSubscriber subscriber);
+
+    /** Submits a command to the controller. Any thread. */
+    void submit(MetadataCommand command);
+
+    /** Returns the latest known epoch of the controller, or -1. Any thread. */
+    int controllerEpoch();
+}

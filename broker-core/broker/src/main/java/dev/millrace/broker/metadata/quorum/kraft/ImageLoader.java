@@ -1,0 +1,174 @@
+package dev.millrace.broker.metadata.quorum.kraft;
+
+import dev.millrace.broker.config.QuorumSettings;
+import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.ImageChange;
+import dev.millrace.broker.statemachine.Loop;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.utils.LogContext;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.MetadataProvenance;
+import org.apache.kafka.image.loader.MetadataBatchLoader;
+import org.apache.kafka.image.writer.ImageWriterOptions;
+import org.apache.kafka.image.writer.RaftSnapshotWriter;
+import org.apache.kafka.metadata.SupportedConfigChecker;
+import org.apache.kafka.raft.LeaderAndEpoch;
+import org.apache.kafka.raft.RaftClient;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.apache.kafka.server.fault.FaultHandler;
+import org.apache.kafka.server.fault.FaultHandlerException;
+import org.apache.kafka.snapshot.SnapshotReader;
+import org.apache.kafka.snapshot.SnapshotWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the committed records of the quorum into images, and writes snapshots of them. Works on the metadata loop. */
+public final class ImageLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageLoader.class);
+    private static final int SNAPSHOT_BATCH_RECORDS = 1024;
+
+    private final RaftNode raft;
+    private final QuorumSettings settings;
+    private final Loop loop;
+    private final Executor diskPool;
+    private final Consumer<ImageChange> onChange;
+    private final MetadataBatchLoader batches;
+    private volatile MetadataImage loaded = MetadataImage.EMPTY;
+    private ClusterImage converted;
+    private long bytesSinceSnapshot;
+    private long snapshotAtMs;
+    private volatile boolean writingSnapshot;
+    private boolean failed;
+
+    public ImageLoader(
+            RaftNode raft, QuorumSettings settings, Loop loop, Executor diskPool, Consumer<ImageChange> onChange) {
+        this.raft = raft;
+        this.settings = settings;
+        this.loop = loop;
+        this.diskPool = diskPool;
+        this.onChange = onChange;
+        this.converted = ClusterImage.empty(raft.member().clusterId());
+        this.snapshotAtMs = loop.nowMs();
+        FaultHandler rethrow = (message, cause) -> {
+            throw new FaultHandlerException(message, cause);
+        };
+        this.batches = new MetadataBatchLoader(
+                new LogContext(),
+                raft.time(),
+                rethrow,
+                (delta, image, manifest) -> {
+                    publish(image);
+                    maybeSnapshot(image, manifest.numBytes());
+                },
+                SupportedConfigChecker.TRUE);
+        raft.client().register(new Commits());
+    }
+
+    /** Returns the registered controllers that have the listener. Any thread. */
+    public List<Node> controllers(String listener) {
+        return loaded.cluster().controllers().values().stream()
+                .flatMap(controller -> controller.node(listener).stream())
+                .toList();
+    }
+
+    private void publish(MetadataImage image) {
+        ImageChange change = new ImageConversion(loaded, image, converted)
+                .build(raft.client().kraftVersion());
+        loaded = image;
+        converted = change.after();
+        onChange.accept(change);
+    }
+
+    private void maybeSnapshot(MetadataImage image, long newBytes) {
+        bytesSinceSnapshot += newBytes;
+        boolean due = bytesSinceSnapshot >= settings.snapshotBytes()
+                || (settings.snapshotIntervalMs() > 0 && loop.nowMs() - snapshotAtMs >= settings.snapshotIntervalMs());
+        if (due
+                && !writingSnapshot
+                && image.provenance().isOffsetBatchAligned()
+                && image.features().metadataVersion().isPresent()) {
+            writingSnapshot = true;
+            bytesSinceSnapshot = 0;
+            snapshotAtMs = loop.nowMs();
+            diskPool.execute(() -> writeSnapshot(image));
+        }
+    }
+
+    private void writeSnapshot(MetadataImage image) {
+        try {
+            raft.client()
+                    .createSnapshot(
+                            image.provenance().snapshotId(), image.provenance().lastContainedLogTimeMs())
+                    .ifPresent(file -> write(image, file));
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "can't write a snapshot of the metadata; its log grows until the next one offset={}",
+                    image.offset(),
+                    e);
+        } finally {
+            writingSnapshot = false;
+        }
+    }
+
+    private static void write(MetadataImage image, SnapshotWriter<ApiMessageAndVersion> file) {
+        try (RaftSnapshotWriter writer = new RaftSnapshotWriter(file, SNAPSHOT_BATCH_RECORDS)) {
+            image.write(
+                    writer,
+                    new ImageWriterOptions.Builder(image.features().metadataVersionOrThrow())
+                            .setEligibleLeaderReplicasEnabled(image.features().isElrEnabled())
+                            .build());
+            writer.close(true);
+        }
+    }
+
+    /** Called on the quorum loop. kafka-raft delivers nothing more until a reader is closed. */
+    private final class Commits implements RaftClient.Listener<ApiMessageAndVersion> {
+        @Override
+        public void handleCommit(org.apache.kafka.raft.BatchReader<ApiMessageAndVersion> reader) {
+            load(reader::close, () -> {
+                reader.forEachRemaining(batch -> batches.loadBatch(batch, LeaderAndEpoch.UNKNOWN));
+                batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
+            });
+        }
+
+        @Override
+        public void handleLoadSnapshot(SnapshotReader<ApiMessageAndVersion> reader) {
+            load(reader::close, () -> {
+                MetadataDelta delta = new MetadataDelta.Builder()
+                        .setImage(MetadataImage.EMPTY)
+                        .build();
+                reader.forEachRemaining(batch -> batch.forEach(record -> delta.replay(record.message())));
+                MetadataImage image = delta.apply(new MetadataProvenance(
+                        reader.lastContainedLogOffset(),
+                        reader.lastContainedLogEpoch(),
+                        reader.lastContainedLogTimestamp(),
+                        true));
+                batches.resetToImage(image);
+                publish(image);
+            });
+        }
+
+        @Override
+        public void handleLoadBootstrap(SnapshotReader<ApiMessageAndVersion> reader) {
+            reader.close();
+        }
+
+        private void load(Runnable closeReader, Runnable work) {
+            loop.execute(() -> {
+                try {
+                    if (!failed) {
+                        work.run();
+                        closeReader.run();
+                    }
+                } catch (RuntimeException e) {
+                    failed = true;
+                    raft.fail("the metadata can't be applied", e);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.millrace.broker.network;
+
+import dev.millrace.broker.statemachine.ResponseCallback;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Future;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
+
+/** A request to another node, from its submission until its response or its timeout. Its pool's loop only. */
+final class PeerCall {
+    record Reply(AbstractResponse response, Runnable release) {}
+
+    final AbstractRequest.Builder<?> request;
+    private final boolean lends;
+    private final ResponseCallback<Reply> callback;
+    private @Nullable Future<?> timeout;
+    private boolean done;
+
+    /** @param lends whether the response may refer to the receive buffer */
+    PeerCall(AbstractRequest.Builder<?> request, boolean lends, ResponseCallback<Reply> callback) {
+        this.request = request;
+        this.lends = lends;
+        this.callback = callback;
+    }
+
+    void setTimeout(Future<?> timer) {
+        timeout = timer;
+    }
+
+    /** @param frame stays the caller's */
+    void answer(ByteBuf frame, RequestHeader header) {
+        AbstractResponse response = AbstractResponse.parseResponse(
+                lends ? frame.nioBuffer() : ByteBuffer.wrap(ByteBufUtil.getBytes(frame)), header);
+        if (!done) {
+            abandon();
+            callback.answer(new Reply(response, lends ? frame.retain()::release : () -> {}));
+        }
+    }
+
+    void fail(ApiException error) {
+        if (!done) {
+            abandon();
+            callback.fail(error);
+        }
+    }
+
+    /** Ends the call without running its callback. */
+    void abandon() {
+        done = true;
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.millrace.broker.network;
+
+import dev.millrace.broker.peer.PeerNetwork;
+import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.statemachine.ResponseCallback;
+import dev.millrace.broker.thread.FatalErrorHandler;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Owns a node's outgoing connections. A server answers the requests of a connection in order, so each request in flight has a connection of its own.
+ * Each API key has its own pool, so that requests that wait long can't hold up those that they wait for. Any thread.
+ */
+public final class PeerClient implements PeerNetwork, AutoCloseable {
+    private static final int CONNECTIONS_PER_POOL_MAX = 32;
+
+    private record Destination(String host, int port, ApiKeys key) {}
+
+    private final String clientId;
+    private final FatalErrorHandler fatal;
+    private final Bootstrap bootstrap;
+    private final EventLoopGroup loops;
+    private final Map<Destination, Pool> pools = new ConcurrentHashMap<>();
+
+    /** Name resolution blocks, so it stays off the loops. */
+    private final ExecutorService resolver =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("millrace-resolver", true));
+
+    private volatile boolean closed;
+
+    PeerClient(String clientId, EventLoopGroup loops, ByteBufAllocator allocator, FatalErrorHandler fatal) {
+        this.clientId = clientId;
+        this.fatal = fatal;
+        this.loops = loops;
+        this.bootstrap = new Bootstrap()
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.ALLOCATOR, allocator)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The response is parsed for the request's key.
+    public <R extends AbstractResponse> void send(
+            Node to, AbstractRequest.Builder<?> request, long timeoutMs, ResponseCallback<R> callback) {
+        submit(to, request, false, timeoutMs, new MappedCallback<>(callback, reply -> (R) reply.response()));
+    }
+
+    @Override
+    public void fetch(
+            Node to,
+            AbstractRequest.Builder<FetchRequest> request,
+            long timeoutMs,
+            ResponseCallback<Fetched> callback) {
+        submit(
+                to,
+                request,
+                true,
+                timeoutMs,
+                new MappedCallback<>(
+                        callback,
+                        reply ->
+                                new Fetched((FetchResponseData) reply.response().data(), reply.release())));
+    }
+
+    private void submit(
+            Node to,
+            AbstractRequest.Builder<?> request,
+            boolean lends,
+            long timeoutMs,
+            ResponseCallback<PeerCall.Reply> callback) {
+        if (!closed) {
+            Pool pool = pools.computeIfAbsent(new Destination(to.host(), to.port(), request.apiKey()), Pool::new);
+            PeerCall call = new PeerCall(request, lends, callback);
+            pool.loop.execute(() -> fatal.guard("peer client", () -> pool.add(call, timeoutMs)));
+        }
+    }
+
+    /** Closes all connections, and returns when no callback can run any more. */
+    @Override
+    public void close() {
+        closed = true;
+        pools.values().forEach(pool -> pool.loop.submit(pool::close).awaitUninterruptibly());
+        resolver.shutdownNow();
+    }
+
+    /** The connections for one API key to one address. Its loop only. */
+    private final class Pool {
+        private final Destination destination;
+        private final String address;
+        private final EventLoop loop = loops.next();
+        private final List<PeerConnection> connections = new ArrayList<>();
+
+        /** Bounded by the timeouts of the calls. */
+        private final Deque<PeerCall> waiting = new ArrayDeque<>();
+
+        Pool(Destination destination) {
+            this.destination = destination;
+            this.address = Utils.formatAddress(destination.host(), destination.port());
+        }
+
+        void add(PeerCall call, long timeoutMs) {
+            if (!closed) {
+                call.setTimeout(loop.schedule(() -> expire(call, timeoutMs), timeoutMs, TimeUnit.MILLISECONDS));
+                waiting.add(call);
+                dispatch();
+            }
+        }
+
+        private void expire(PeerCall call, long timeoutMs) {
+            TimeoutException error = new TimeoutException(address + " has not answered within " + timeoutMs + " ms.");
+            waiting.remove(call);
+            call.fail(error);
+            // Idle connections to a silent node are likely dead too.
+            List.copyOf(connections).stream()
+                    .filter(connection -> connection.carries(call) || connection.isIdle())
+                    .forEach(connection -> connection.close(error));
+        }
+
+        private void dispatch() {
+            connections.removeIf(PeerConnection::isClosed);
+            while (!waiting.isEmpty()) {
+                Optional<PeerConnection> idle =
+                        connections.stream().filter(PeerConnection::isIdle).findFirst();
+                if (idle.isEmpty() && connections.size() == CONNECTIONS_PER_POOL_MAX) {
+                    return;
+                }
+                idle.orElseGet(this::connect).send(waiting.remove());
+            }
+        }
+
+        private PeerConnection connect() {
+            PeerConnection connection = new PeerConnection(clientId, address, this::dispatch, fatal);
+            connections.add(connection);
+            resolver.execute(() -> {
+                InetSocketAddress resolved = new InetSocketAddress(destination.host(), destination.port());
+                if (!closed) {
+                    loop.execute(() -> connection.connect(bootstrap.clone(loop), resolved));
+                }
+            });
+            return connection;
+        }
+
+        void close() {
+            waiting.forEach(PeerCall::abandon);
+            waiting.clear();
+            List.copyOf(connections).forEach(PeerConnection::abandon);
+        }
+    }
+}

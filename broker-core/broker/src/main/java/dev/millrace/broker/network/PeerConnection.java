@@ -1,0 +1,194 @@
+package dev.millrace.broker.network;
+
+import dev.millrace.broker.peer.ConnectionRefusedException;
+import dev.millrace.broker.thread.FatalErrorHandler;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.apache.kafka.clients.NodeApiVersions;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one outgoing connection: negotiates the API versions, then carries one call at a time. Its pool's loop only. */
+final class PeerConnection extends ChannelInboundHandlerAdapter {
+    /** Supported since Apache Kafka 2.4, and so by every KRaft node. */
+    private static final short API_VERSIONS_VERSION = 3;
+
+    private static final int RESPONSE_BYTES_MAX = 1 << 30;
+
+    private final String clientId;
+    private final String address;
+    private final Runnable onFree;
+    private final FatalErrorHandler fatal;
+    private @Nullable Channel channel;
+    private @Nullable FrameReader frames;
+    private @Nullable NodeApiVersions versions;
+    private @Nullable PeerCall call;
+    private @Nullable RequestHeader sent;
+    private int correlationId;
+    private boolean closed;
+
+    /** @param onFree runs when the connection has become idle or closed */
+    PeerConnection(String clientId, String address, Runnable onFree, FatalErrorHandler fatal) {
+        this.clientId = clientId;
+        this.address = address;
+        this.onFree = onFree;
+        this.fatal = fatal;
+    }
+
+    boolean isIdle() {
+        return call == null && !closed;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    boolean carries(PeerCall other) {
+        return call == other;
+    }
+
+    void connect(Bootstrap bootstrap, InetSocketAddress remote) {
+        if (remote.isUnresolved()) {
+            close(new NetworkException("The host name of " + address + " can't be resolved."));
+        }
+        if (closed) {
+            return;
+        }
+        ChannelFuture connecting = bootstrap.handler(this).connect(remote);
+        channel = connecting.channel();
+        connecting.addListener(result -> {
+            Throwable cause = result.cause();
+            if (cause != null) {
+                close(
+                        cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
+                                ? new ConnectionRefusedException(address)
+                                : lost(cause));
+            }
+        });
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        frames = new FrameReader(RESPONSE_BYTES_MAX, context.alloc());
+        // The requests bound the size of their responses, so these need no budget.
+        context.channel()
+                .config()
+                .setRecvByteBufAllocator(new ReceiveBuffers(new RequestMemory(Long.MAX_VALUE), frames));
+        write(new ApiVersionsRequest.Builder().build(API_VERSIONS_VERSION));
+    }
+
+    void send(PeerCall next) {
+        call = next;
+        if (versions == null) {
+            return;
+        }
+        AbstractRequest.Builder<?> request = next.request;
+        try {
+            write(request.build(versions.latestUsableVersion(
+                    request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())));
+        } catch (UnsupportedVersionException e) {
+            close(e);
+        }
+    }
+
+    private void write(AbstractRequest request) {
+        Channel open = Objects.requireNonNull(channel);
+        sent = new RequestHeader(request.apiKey(), request.version(), clientId, ++correlationId);
+        ByteBuffer bytes = request.serializeWithHeader(sent);
+        open.writeAndFlush(
+                open.alloc()
+                        .directBuffer(Integer.BYTES + bytes.remaining())
+                        .writeInt(bytes.remaining())
+                        .writeBytes(bytes),
+                open.voidPromise());
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        FrameReader reader = Objects.requireNonNull(frames);
+
+        reader.add((ByteBuf) message);
+        ByteBuf frame = reader.next();
+        if (frame != null) {
+            try {
+                onFrame(
+                        frame,
+                        Objects.requireNonNull(call, "a response without a request"),
+                        Objects.requireNonNull(sent));
+            } finally {
+                frame.release();
+            }
+        }
+    }
+
+    private void onFrame(ByteBuf frame, PeerCall current, RequestHeader header) {
+        if (versions == null) {
+            ApiVersionsResponseData offered = (ApiVersionsResponseData)
+                    AbstractResponse.parseResponse(frame.nioBuffer(), header).data();
+            versions = new NodeApiVersions(offered.apiKeys(), offered.supportedFeatures());
+            send(current);
+        } else {
+            current.answer(frame, header);
+            call = null;
+            onFree.run();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (frames != null) {
+            frames.close();
+        }
+        close(new NetworkException(address + " has closed the connection."));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof Error) {
+            fatal.onError("connection to " + address, cause);
+        }
+        close(lost(cause));
+    }
+
+    private NetworkException lost(Throwable cause) {
+        return new NetworkException("The connection to " + address + " has failed: " + cause, cause);
+    }
+
+    /** Closes the connection without running a callback. */
+    void abandon() {
+        if (call != null) {
+            call.abandon();
+        }
+        close(new NetworkException("This node is stopping."));
+    }
+
+    void close(ApiException error) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (channel != null) {
+            channel.close();
+        }
+        if (call != null) {
+            call.fail(error);
+        }
+        onFree.run();
+    }
+}

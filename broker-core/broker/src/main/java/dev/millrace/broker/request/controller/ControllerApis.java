@@ -1,0 +1,175 @@
+package dev.millrace.broker.request.controller;
+
+import dev.millrace.broker.request.ApiHandler;
+import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.statemachine.ResponseCallback;
+import dev.millrace.broker.wire.RequestCodec;
+import dev.millrace.broker.wire.SupportedVersions;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.EnvelopeRequestData;
+import org.apache.kafka.common.message.EnvelopeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lists the handlers of the controller listener. Until {@link #start}, they tell other nodes that this one is looking for its cluster. Any thread. */
+public final class ControllerApis {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerApis.class);
+    private static final List<ApiKeys> RAFT = List.of(
+            ApiKeys.FETCH,
+            ApiKeys.FETCH_SNAPSHOT,
+            ApiKeys.VOTE,
+            ApiKeys.BEGIN_QUORUM_EPOCH,
+            ApiKeys.END_QUORUM_EPOCH,
+            ApiKeys.DESCRIBE_QUORUM,
+            ApiKeys.ADD_RAFT_VOTER,
+            ApiKeys.REMOVE_RAFT_VOTER,
+            ApiKeys.UPDATE_RAFT_VOTER);
+
+    private interface Operation {
+        CompletableFuture<? extends ApiMessage> run(ControllerCall call);
+    }
+
+    private final Map<ApiKeys, Operation> operations = new EnumMap<>(ApiKeys.class);
+    private final RequestCodec forwardable;
+    private volatile @Nullable DescribeClusterResponseData undecided;
+    private volatile @Nullable ControllerContext context;
+
+    public ControllerApis() {
+        RAFT.forEach(key -> operations.put(key, NodeOperations::raft));
+        operations.put(ApiKeys.ENVELOPE, this::unwrap);
+        operations.put(ApiKeys.DESCRIBE_CLUSTER, NodeOperations::describeCluster);
+        operations.put(ApiKeys.BROKER_REGISTRATION, NodeOperations::registerBroker);
+        operations.put(ApiKeys.BROKER_HEARTBEAT, NodeOperations::heartbeat);
+        operations.put(ApiKeys.UNREGISTER_BROKER, NodeOperations::unregisterBroker);
+        operations.put(ApiKeys.CONTROLLER_REGISTRATION, NodeOperations::registerController);
+        operations.put(ApiKeys.CREATE_TOPICS, TopicOperations::create);
+        operations.put(ApiKeys.CREATE_PARTITIONS, TopicOperations::createPartitions);
+        operations.put(ApiKeys.DELETE_TOPICS, TopicOperations::delete);
+        operations.put(ApiKeys.ALTER_CONFIGS, ConfigOperations::replace);
+        operations.put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ConfigOperations::alter);
+        operations.put(ApiKeys.ALTER_CLIENT_QUOTAS, ConfigOperations::alterQuotas);
+        operations.put(ApiKeys.ALTER_PARTITION, call -> call.controller.alterPartition(call.context, call.data()));
+        operations.put(
+                ApiKeys.ALLOCATE_PRODUCER_IDS, call -> call.controller.allocateProducerIds(call.context, call.data()));
+        operations.put(
+                ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
+                call -> call.controller.assignReplicasToDirs(call.context, call.data()));
+        operations.put(ApiKeys.ELECT_LEADERS, call -> call.controller.electLeaders(call.context, call.data()));
+        operations.put(
+                ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
+                call -> call.controller.alterPartitionReassignments(call.context, call.data()));
+        operations.put(
+                ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+                call -> call.controller.listPartitionReassignments(call.context, call.data()));
+        operations.put(
+                ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+                call -> call.controller.alterUserScramCredentials(call.context, call.data()));
+        operations.put(ApiKeys.UPDATE_FEATURES, call -> call.controller.updateFeatures(call.context, call.data()));
+        forwardable = new RequestCodec(new SupportedVersions(
+                operations.keySet().stream().filter(key -> key.forwardable).toList()));
+    }
+
+    public List<ApiHandler<?, ?>> handlers() {
+        return operations.keySet().stream()
+                .<ApiHandler<?, ?>>map(key -> new Handler(key, this))
+                .toList();
+    }
+
+    /**
+     * Declares that this node has no quorum's log.
+     *
+     * @param clusterId from the node's directories; null if they are new
+     */
+    public void onDiscovering(int nodeId, @Nullable String clusterId) {
+        undecided = new DescribeClusterResponseData()
+                .setErrorCode(Errors.NOT_CONTROLLER.code())
+                .setErrorMessage("This node has not joined a quorum yet.")
+                .setControllerId(nodeId)
+                .setClusterId(Objects.requireNonNullElse(clusterId, ""));
+    }
+
+    public void start(ControllerContext services) {
+        context = services;
+    }
+
+    private record Handler(ApiKeys key, ControllerApis apis) implements ApiHandler<AbstractRequest, ApiMessage> {
+        @Override
+        public void handle(ApiRequest<AbstractRequest> request, ResponseCallback<ApiMessage> callback) {
+            ControllerContext services = apis.context;
+            DescribeClusterResponseData undecided = apis.undecided;
+            if (services != null) {
+                apis.run(new ControllerCall(services, request, false)).whenComplete((response, error) -> {
+                    if (error == null) {
+                        callback.answer(response);
+                    } else {
+                        callback.fail(forClient(error));
+                    }
+                });
+            } else if (key == ApiKeys.DESCRIBE_CLUSTER && undecided != null) {
+                callback.answer(undecided);
+            } else {
+                callback.fail((RAFT.contains(key) || key == ApiKeys.DESCRIBE_CLUSTER
+                                ? Errors.BROKER_NOT_AVAILABLE
+                                : Errors.NOT_CONTROLLER)
+                        .exception());
+            }
+        }
+    }
+
+    private CompletableFuture<ApiMessage> run(ControllerCall call) {
+        Operation operation =
+                Objects.requireNonNull(operations.get(call.request.header().apiKey()));
+        return CompletableFuture.completedFuture(call)
+                .thenCompose(started -> operation.run(started).thenApply(ApiMessage.class::cast));
+    }
+
+    private CompletableFuture<EnvelopeResponseData> unwrap(ControllerCall envelope) {
+        if (!envelope.controller.isActive()) {
+            throw Errors.NOT_CONTROLLER.exception();
+        }
+        RequestCodec.Decoded inner = forwardable.decode(
+                envelope.<EnvelopeRequestData>data().requestData().duplicate());
+        ResponseHeader header = inner.header().toResponseHeader();
+        return run(new ControllerCall(
+                        envelope.services,
+                        new ApiRequest<>(inner.header(), inner.body(), envelope.request.peer()),
+                        true))
+                .exceptionally(failure -> {
+                    ApiException error = forClient(failure);
+                    if (error instanceof NotControllerException) {
+                        // This error is for the broker, which then tries the next controller.
+                        throw error;
+                    }
+                    return inner.body().getErrorResponse(error).data();
+                })
+                .thenApply(response -> new EnvelopeResponseData()
+                        .setResponseData(RequestUtils.serialize(
+                                header.data(),
+                                header.headerVersion(),
+                                response,
+                                inner.body().version())));
+    }
+
+    private static ApiException forClient(Throwable error) {
+        if (Errors.maybeUnwrapException(error) instanceof ApiException known) {
+            return known;
+        }
+        LOG.error("controller request failed", error);
+        return new UnknownServerException("The controller failed to handle the request", error);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.millrace.broker.request.controller;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.DeleteTopicsRequest;
+
+/** The controller's requests about topics. */
+final class TopicOperations {
+    private static final short INVALID = Errors.INVALID_REQUEST.code();
+    private static final String REPEATED = "The topic appears more than once in the request.";
+    private static final short KNOWS_DELETION_DISABLED = 3;
+
+    private TopicOperations() {}
+
+    static CompletableFuture<CreateTopicsResponseData> create(ControllerCall call) {
+        CreateTopicsRequestData request = call.<CreateTopicsRequestData>data().duplicate();
+        Entries<String, CreatableTopic> topics = Entries.of(request.topics(), CreatableTopic::name);
+        Map<String, String> refused = new LinkedHashMap<>();
+        topics.repeated().forEach(name -> refused.put(name, REPEATED));
+        if (topics.unique().containsKey(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
+            refused.put(Topic.CLUSTER_METADATA_TOPIC_NAME, "This name is reserved for the metadata log.");
+        }
+        request.topics().removeIf(topic -> refused.containsKey(topic.name()));
+        return call.controller
+                .createTopics(call.context, request, topics.unique().keySet(), call.forwarded)
+                .thenApply(response -> {
+                    refused.forEach((name, cause) -> response.topics()
+                            .add(new CreatableTopicResult()
+                                    .setName(name)
+                                    .setErrorCode(INVALID)
+                                    .setErrorMessage(cause)));
+                    return response.setThrottleTimeMs(call.throttleTimeMs());
+                });
+    }
+
+    static CompletableFuture<CreatePartitionsResponseData> createPartitions(ControllerCall call) {
+        CreatePartitionsRequestData request = call.data();
+        Entries<String, CreatePartitionsTopic> topics = Entries.of(request.topics(), CreatePartitionsTopic::name);
+        return call.controller
+                .createPartitions(call.context, List.copyOf(topics.unique().values()), request.validateOnly())
+                .thenApply(results -> {
+                    CreatePartitionsResponseData response =
+                            new CreatePartitionsResponseData().setThrottleTimeMs(call.throttleTimeMs());
+                    topics.repeated().forEach(name -> response.results()
+                            .add(new CreatePartitionsTopicResult()
+                                    .setName(name)
+                                    .setErrorCode(INVALID)
+                                    .setErrorMessage(REPEATED)));
+                    response.results().addAll(results);
+                    return response;
+                });
+    }
+
+    static CompletableFuture<DeleteTopicsResponseData> delete(ControllerCall call) {
+        if (!call.services.settings().deleteTopicEnable()) {
+            throw (call.request.version() < KNOWS_DELETION_DISABLED
+                            ? Errors.INVALID_REQUEST
+                            : Errors.TOPIC_DELETION_DISABLED)
+                    .exception("delete.topic.enable is false.");
+        }
+        return call.controller.findAllTopicIds(call.context).thenCompose(ids -> {
+            Map<Uuid, String> names =
+                    ids.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
+            Entries<DeletableTopicResult, DeleteTopicState> topics = Entries.of(
+                    ((DeleteTopicsRequest) call.request.body()).topics(), topic -> resolve(topic, ids, names));
+            List<Uuid> existing = topics.unique().keySet().stream()
+                    .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                    .map(DeletableTopicResult::topicId)
+                    .toList();
+            return call.controller.deleteTopics(call.context, existing).thenApply(errors -> {
+                DeleteTopicsResponseData response =
+                        new DeleteTopicsResponseData().setThrottleTimeMs(call.throttleTimeMs());
+                topics.repeated().forEach(topic -> response.responses()
+                        .add(topic.duplicate().setErrorCode(INVALID).setErrorMessage(REPEATED)));
+                for (DeletableTopicResult topic : topics.unique().keySet()) {
+                    ApiError error = topic.errorCode() == Errors.NONE.code() ? errors.get(topic.topicId()) : null;
+                    response.responses()
+                            .add(
+                                    error == null
+                                            ? topic
+                                            : topic.duplicate()
+                                                    .setErrorCode(error.error().code())
+                                                    .setErrorMessage(error.message()));
+                }
+                return response;
+            });
+        });
+    }
+
+    /** Returns the result with both name and id, or with an error. */
+    private static DeletableTopicResult resolve(
+            DeleteTopicState topic, Map<String, Uuid> ids, Map<Uuid, String> names) {
+        DeletableTopicResult result =
+                new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId());
+        boolean byName = topic.name() != null;
+        if (byName != topic.topicId().equals(Uuid.ZERO_UUID)) {
+            return result.setErrorCode(INVALID).setErrorMessage("Give either the name or the id of a topic.");
+        }
+        Uuid id = byName ? ids.get(topic.name()) : topic.topicId();
+        return names.containsKey(id)
+                ? result.setTopicId(id).setName(names.get(id))
+                : result.setErrorCode((byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID).code());
+    }
+}
