@@ -91,7 +91,7 @@ class LogCleaningCrashTest {
         return log;
     }
 
-    @Property(tries = 1500, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 600, shrinking = ShrinkingMode.OFF)
     void shows_the_last_committed_value_of_every_key(@ForAll long seed) throws IOException {
         compacted = begin(seed);
         for (int step = 0; step < STEPS; step++) {

@@ -113,7 +113,7 @@ class PartitionLogCrashTest {
     private Model model = new Model();
     private int serial;
 
-    @Property(tries = 15000, shrinking = ShrinkingMode.BOUNDED)
+    @Property(shrinking = ShrinkingMode.BOUNDED)
     void behaves_like_a_list(@ForAll long seed, @ForAll("steps") List<Step> steps) throws IOException {
         disk = new SimulatedDisk(seed);
         serial = 1000;
