@@ -66,8 +66,9 @@ final class ClusterBroker {
      * @param serve admits requests; runs on the metadata loop
      */
     CompletableFuture<Void> start(Runnable serve) {
-        services.partitions.start();
+
         long previousEpoch = CleanShutdownMarker.read(environment.logDirs());
+        services.partitions.start();
         CompletableFuture<Void> active = node.images.firstApplied().thenCompose(opened -> {
             replication.onLogsOpened(environment.diskPool());
             serve.run();

@@ -2,6 +2,7 @@ package dev.millrace.broker.membership;
 
 import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.disk.Disk;
+import dev.millrace.broker.partition.KafkaTakeover;
 import dev.millrace.broker.peer.BrokerSession;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,10 +36,12 @@ public final class CleanShutdownMarker {
     /** The number of directories reveals one that was taken out of log.dirs, with its records. */
     private static long read(Disk disk, int directories) {
         try {
-            ByteBuffer content = AtomicFile.read(disk, FILE);
-            Matcher marker = Pattern.compile("(\\d{1,18}) " + directories + "\n")
+            boolean ofKafka = disk.exists(KafkaTakeover.CLEAN_SHUTDOWN);
+            ByteBuffer content = AtomicFile.read(disk, ofKafka ? KafkaTakeover.CLEAN_SHUTDOWN : FILE);
+            Matcher marker = Pattern.compile(
+                            ofKafka ? "\"brokerEpoch\":(\\d{1,18})" : "^(\\d{1,18}) " + directories + "\n")
                     .matcher(content == null ? "" : Utils.utf8(content));
-            return marker.matches() ? Long.parseLong(marker.group(1)) : BrokerSession.NO_EPOCH;
+            return marker.find() ? Long.parseLong(marker.group(1)) : BrokerSession.NO_EPOCH;
         } catch (IOException e) {
             LOG.warn("the last shutdown counts as unclean file={} error={}", disk.describe(FILE), e.toString());
             return BrokerSession.NO_EPOCH;

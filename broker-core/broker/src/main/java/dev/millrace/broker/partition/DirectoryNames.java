@@ -2,6 +2,7 @@ package dev.millrace.broker.partition;
 
 import java.util.Locale;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /** Builds and parses the names of partition directories, as Apache Kafka names them. Stateless. */
@@ -53,6 +54,13 @@ final class DirectoryNames {
     static String deleted(String directory, int number) {
         String suffix = "." + number + DELETED_SUFFIX;
         return directory.substring(0, Math.min(directory.length(), LENGTH_MAX - suffix.length())) + suffix;
+    }
+
+    /** Apache Kafka refuses to start unless it finds a topic and a partition in the name. */
+    static String stray(String directory, Uuid owner) {
+        int dash = directory.lastIndexOf('-');
+        String suffix = directory.substring(dash) + "." + owner + STRAY_SUFFIX;
+        return directory.substring(0, Math.min(dash, LENGTH_MAX - suffix.length())) + suffix;
     }
 
     /** Returns whether the name of the partition's future replica would exceed the file system's limit. */

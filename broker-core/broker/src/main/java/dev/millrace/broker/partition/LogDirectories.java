@@ -268,7 +268,7 @@ final class LogDirectories {
     }
 
     private static void renameStray(Disk disk, String directory, Uuid owner) throws IOException {
-        String stray = owner + "." + directory.substring(directory.lastIndexOf('-') + 1) + DirectoryNames.STRAY_SUFFIX;
+        String stray = DirectoryNames.stray(directory, owner);
         LOG.warn(
                 "renamed the directory of an unknown topic directory={} to={}",
                 disk.describe(directory),

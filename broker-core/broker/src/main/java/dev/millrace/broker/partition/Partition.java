@@ -156,6 +156,11 @@ public final class Partition {
         return leading().log().logEndOffset();
     }
 
+    /** Returns the log start offset of a leader or a follower; zero while the log is not open. */
+    public long replicaStartOffset() {
+        return leadership instanceof Leadership.Serving serving ? serving.log().logStartOffset() : 0;
+    }
+
     /** Returns the size on disk; zero while the log is not open. */
     public long sizeInBytes() {
         return leadership instanceof Leadership.Serving serving ? serving.log().sizeInBytes() : 0;

@@ -109,6 +109,9 @@ public final class Partitions implements ImageSubscriber {
     public void start() {
         for (Disk disk : directories.online()) {
             try {
+                if (cluster != null) {
+                    KafkaTakeover.maybeRun(disk);
+                }
                 directories.scan(disk).forEach(deleter::discard);
             } catch (IOException e) {
                 opener.failDirectory(disk, e);

@@ -32,7 +32,7 @@ public final class Replication implements ReplicaCluster, ImageSubscriber {
     private final BrokerSession session;
     private final Partitions partitions;
     private final IsrProposals proposals;
-    private final HighWatermarkCheckpoints checkpoints;
+    private final ReplicaCheckpoints checkpoints;
     private final Map<FetcherId, LeaderFetcher> fetchers = new ConcurrentHashMap<>();
     private final Map<Partition, LeaderFetcher> assigned = new HashMap<>();
     private volatile Map<TopicPartition, Long> stored;
@@ -52,8 +52,8 @@ public final class Replication implements ReplicaCluster, ImageSubscriber {
         this.session = session;
         this.partitions = partitions;
         this.proposals = new IsrProposals(context, controller);
-        this.checkpoints = new HighWatermarkCheckpoints(partitions.disks(), partitions);
-        this.stored = checkpoints.read();
+        this.checkpoints = new ReplicaCheckpoints(partitions);
+        this.stored = checkpoints.readHighWatermarks();
     }
 
     /** Starts the checkpoints, once the logs from before the start are open. Later partitions may reuse their names. */

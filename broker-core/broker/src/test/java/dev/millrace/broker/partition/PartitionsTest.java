@@ -331,7 +331,7 @@ class PartitionsTest extends PartitionsTestBase {
             start(new MetadataEntry(0, 0, List.of(topic("orders", USERS, 1))));
 
             assertThat(partition(USERS, 0).logEndOffset()).isZero();
-            assertThat(directories()).contains(ORDERS + ".0-stray");
+            assertThat(directories()).contains("orders-0." + ORDERS + "-stray");
         }
 
         @Test

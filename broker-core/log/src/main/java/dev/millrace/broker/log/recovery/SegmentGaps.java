@@ -42,6 +42,11 @@ public record SegmentGaps(long importedEnd) {
         return new SegmentGaps(logEndOffset);
     }
 
+    /** Makes the next opening treat the whole log as imported. */
+    public static void allowUpToLogEnd(Disk disk, String directory) throws IOException {
+        create(disk, directory, UNKNOWN);
+    }
+
     private static String path(String directory) {
         return directory + '/' + LogFileNames.IMPORTED_END;
     }

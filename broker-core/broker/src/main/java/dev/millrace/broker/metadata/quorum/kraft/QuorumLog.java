@@ -60,8 +60,10 @@ final class QuorumLog implements RaftLog {
         }
         disk.syncDirectory("");
         log.flush();
-        highWatermark = log.logStartOffset();
         truncateToLatestSnapshot();
+        // Apache Kafka may have deleted the segments before its oldest snapshot, without a trace in our checkpoint.
+        log.advanceLogStart(earliestSnapshotId().map(OffsetAndEpoch::offset).orElse(0L));
+        highWatermark = log.logStartOffset();
     }
 
     @Override

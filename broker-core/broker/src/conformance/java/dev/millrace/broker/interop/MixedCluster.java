@@ -1,0 +1,188 @@
+package dev.millrace.broker.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.broker.chaos.BrokerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Uuid;
+
+/** Three nodes in processes of their own. Each runs Apache Kafka or Millrace, on the same settings and the same directory. */
+final class MixedCluster implements AutoCloseable {
+    static final List<Integer> NODES = List.of(1, 2, 3);
+    static final String TOPIC = "orders";
+    static final int PARTITIONS = 6;
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int FIRST_PORT = Integer.getInteger("port", 31_000);
+
+    enum Product {
+        KAFKA,
+        MILLRACE
+    }
+
+    final String bootstrap = each(MixedCluster::brokerAddress);
+    final Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 3_000));
+    private final Path folder;
+    private final boolean staticVoters;
+    private final Map<Integer, Process> processes = new HashMap<>();
+
+    MixedCluster(Path folder, boolean staticVoters) {
+        this.folder = folder;
+        this.staticVoters = staticVoters;
+    }
+
+    /** Starts all nodes on new directories, and creates the topic. */
+    void found(Product product) throws Exception {
+        String clusterId = Uuid.randomUuid().toString();
+        String voters = each(id -> id + "@" + controllerAddress(id) + ":" + Uuid.randomUuid());
+        Files.createDirectories(folder);
+        for (int id : NODES) {
+            Files.write(settingsFile(id), settings(id));
+            if (product == Product.KAFKA) {
+                List<String> format = new ArrayList<>(List.of(
+                        "format", "-t", clusterId, "-c", settingsFile(id).toString()));
+                format.addAll(staticVoters ? List.of() : List.of("--initial-controllers", voters));
+                assertThat(launch(id, product, "kafka.tools.StorageTool", format)
+                                .waitFor())
+                        .isZero();
+            }
+            start(id, product);
+        }
+        awaitInSync();
+        admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 3)))
+                .all()
+                .get();
+        awaitInSync();
+    }
+
+    private List<String> settings(int id) {
+        return List.of(
+                "node.id=" + id,
+                "process.roles=broker,controller",
+                "log.dirs=" + folder.resolve("data-" + id),
+                "listeners=PLAINTEXT://" + brokerAddress(id) + ",CONTROLLER://" + controllerAddress(id),
+                "controller.listener.names=CONTROLLER",
+                staticVoters
+                        ? "controller.quorum.voters=" + each(voter -> voter + "@" + controllerAddress(voter))
+                        : "controller.quorum.bootstrap.servers=" + each(MixedCluster::controllerAddress),
+                "min.insync.replicas=2",
+                "offsets.topic.num.partitions=3",
+                "transaction.state.log.num.partitions=3",
+                "metadata.log.max.record.bytes.between.snapshots=5000",
+                "group.initial.rebalance.delay.ms=0");
+    }
+
+    void start(int id, Product product) throws IOException {
+        processes.put(
+                id,
+                product == Product.KAFKA
+                        ? launch(
+                                id,
+                                product,
+                                "kafka.Kafka",
+                                List.of(settingsFile(id).toString()))
+                        : launch(id, product, BrokerProcess.class.getName(), settings(id)));
+    }
+
+    private Process launch(int id, Product product, String mainClass, List<String> arguments) throws IOException {
+        String classPath = product == Product.MILLRACE
+                ? System.getProperty("java.class.path")
+                : Objects.requireNonNull(
+                                System.getProperty("kafka.libs"),
+                                "Set kafka.libs to the folder with Apache Kafka's jars")
+                        + "/*";
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                mainClass));
+        command.addAll(arguments);
+        return new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve(product + "-" + id + ".log").toFile()))
+                .start();
+    }
+
+    void stop(int id) {
+        processes.get(id).destroy();
+        processes.remove(id).onExit().join();
+    }
+
+    void kill(int id) {
+        processes.remove(id).destroyForcibly().onExit().join();
+    }
+
+    int activeController() throws Exception {
+        return admin.describeMetadataQuorum().quorumInfo().get().leaderId();
+    }
+
+    /** Waits until all nodes vote and are in every ISR, and each partition has its preferred leader. */
+    void awaitInSync() {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .failFast("A node has ended: see its log in " + folder, () -> !processes.values().stream()
+                        .allMatch(Process::isAlive))
+                .untilAsserted(() -> {
+                    assertThat(admin.describeCluster().nodes().get()).hasSameSizeAs(NODES);
+                    assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters())
+                            .hasSameSizeAs(NODES);
+                    admin.electLeaders(ElectionType.PREFERRED, null)
+                            .partitions()
+                            .get();
+                    Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true))
+                            .names()
+                            .get();
+                    assertThat(admin.describeTopics(topics)
+                                    .allTopicNames()
+                                    .get()
+                                    .values())
+                            .flatMap(TopicDescription::partitions)
+                            .allMatch(partition -> partition.isr().size() == NODES.size()
+                                    && partition.replicas().get(0).equals(partition.leader()));
+                });
+    }
+
+    private Path settingsFile(int id) {
+        return folder.resolve("node-" + id + ".properties");
+    }
+
+    private static String brokerAddress(int id) {
+        return "127.0.0.1:" + (FIRST_PORT + id);
+    }
+
+    private static String controllerAddress(int id) {
+        return brokerAddress(NODES.size() + id);
+    }
+
+    private static String each(Function<Integer, String> item) {
+        return NODES.stream().map(item).collect(Collectors.joining(","));
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        List.copyOf(processes.keySet()).forEach(this::kill);
+    }
+}
