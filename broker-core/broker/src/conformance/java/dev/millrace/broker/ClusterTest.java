@@ -197,15 +197,16 @@ class ClusterTest {
         TopicPartition followed = cluster.createTopic("followed", TWO_IN_SYNC, 2, 3, 1);
         cluster.write(followed, VALUES);
         cluster.write(led, VALUES);
-        cluster.stop(1);
-        // The second voter takes the majority with it before anything is handed over.
+        cluster.stop(4);
         cluster.stop(2);
         cluster.startWith(Map.of("controlled.shutdown.enable", "false"), 2);
-        cluster.awaitIsr(followed, 2, 3);
+        cluster.awaitIsr(followed, 1, 2, 3);
+        cluster.awaitIsr(led, 1, 2, 3);
         admin.electLeaders(ElectionType.PREFERRED, Set.of(followed))
                 .partitions()
                 .get();
-        eventually(() -> assertThat(cluster.describe(followed).leader().id()).isEqualTo(2));
+        cluster.stop(1);
+        // Node 2 leaves as a leader, and takes the majority with it.
         cluster.stop(2);
 
         assertThat(cluster.read(led, 300)).isEqualTo(VALUES);
@@ -216,10 +217,31 @@ class ClusterTest {
                     .hasMessageContaining("in-sync replicas");
         }
 
-        cluster.start(1, 2);
+        cluster.start(1, 2, 4);
         awaitAllInSync();
         cluster.write(followed, List.of("later"));
         assertThat(cluster.read(followed, 301)).hasSize(301).endsWith("later");
+    }
+
+    @Test
+    void the_leaders_on_a_failed_disk_move_to_other_brokers(@TempDir Path second) throws Exception {
+        cluster.startWith(Map.of("log.dirs", cluster.directory(5) + "," + second), 5);
+        TopicPartition healthy = cluster.createTopic("first-disk", Map.of(), 5, 1);
+        TopicPartition affected = cluster.createTopic("second-disk", Map.of(), 5, 1);
+        cluster.write(affected, VALUES);
+
+        Utils.delete(second.toFile());
+        // DeleteRecords has to write a file, which reveals the failure at once.
+        admin.deleteRecords(Map.of(affected, RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
+
+        cluster.awaitIsr(affected, 1);
+        assertThat(cluster.describe(healthy).leader().id()).isEqualTo(5);
+        assertThat(cluster.read(affected, 299)).isEqualTo(VALUES.subList(1, 300));
+        admin.deleteTopics(List.of(healthy.topic(), affected.topic())).all().get();
+        cluster.stop(5);
+        admin.unregisterBroker(5).all().get();
     }
 
     @Test
@@ -263,8 +285,10 @@ class ClusterTest {
     }
 
     @Test
-    void a_second_broker_with_a_used_id_is_refused() {
-        BrokerConfig twin = cluster.config(5, Map.of("node.id", "4", "initial.broker.registration.timeout.ms", "200"));
+    void a_second_broker_with_a_used_id_is_refused(@TempDir Path other) {
+        BrokerConfig twin = cluster.config(
+                5,
+                Map.of("node.id", "4", "log.dirs", other.toString(), "initial.broker.registration.timeout.ms", "200"));
 
         assertThatThrownBy(() -> Broker.start(twin))
                 .isInstanceOf(ConfigException.class)

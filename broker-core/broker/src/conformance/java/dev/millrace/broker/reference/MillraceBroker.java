@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A Millrace broker in this process, configured like the Apache Kafka that it is compared with. */
+/** A Millrace broker in this process, configured like the Apache Kafka that it is compared with. With {@code -Dmillrace.controllerPort=N} it is a cluster of one node, whose differences are not all listed as known. */
 final class MillraceBroker implements AutoCloseable {
 
     /** The server.properties of the Apache Kafka, except for the addresses and the three log directories. */
@@ -35,6 +35,12 @@ final class MillraceBroker implements AutoCloseable {
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.put("log.dirs", directory + "/data-1," + directory + "/data-2," + directory + "/data-3");
         settings.put("listeners", "PLAINTEXT://127.0.0.1:0");
+        Integer port = Integer.getInteger("millrace.controllerPort");
+        if (port != null) {
+            settings.put("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + port);
+            settings.put("controller.quorum.bootstrap.servers", "127.0.0.1:" + port);
+            settings.put("controller.quorum.auto.join.enable", "true");
+        }
         this.broker = Broker.start(BrokerConfig.parse(settings));
     }
 

@@ -97,6 +97,14 @@ final class TestPartition implements PartitionListener {
         return values;
     }
 
+    /** Opens the partition as a replica in a cluster. */
+    RecordingCluster openInCluster() throws IOException {
+        RecordingCluster cluster = new RecordingCluster();
+        partition.join(cluster);
+        open();
+        return cluster;
+    }
+
     void open() throws IOException {
         partition.onOpened(PartitionLog.open(disk, "orders-0", config().log(), loop.nowMs()));
     }
