@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Prints the time from kill -9 until every partition acknowledges again, for both products. Needs {@code -Dkafka.libs=FOLDER}. */
 @Tag("bench")
 @Timeout(1200)
+@EnabledIfSystemProperty(named = "kafka.libs", matches = ".+")
 class FailoverBench {
     private static final int KILLS = Integer.getInteger("bench.kills", 4);
 

@@ -7,12 +7,14 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces one product by the other and back, node by node, while clients run. Needs {@code -Dkafka.libs=FOLDER}. */
 @Tag("chaos")
 @Timeout(1200)
+@EnabledIfSystemProperty(named = "kafka.libs", matches = ".+")
 class KafkaReplacementTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;

@@ -115,8 +115,9 @@ final class TopicOperations {
             return result.setErrorCode(INVALID).setErrorMessage("Give either the name or the id of a topic.");
         }
         Uuid id = byName ? ids.get(topic.name()) : topic.topicId();
+        Errors unknown = byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID;
         return names.containsKey(id)
                 ? result.setTopicId(id).setName(names.get(id))
-                : result.setErrorCode((byName ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.UNKNOWN_TOPIC_ID).code());
+                : result.setErrorCode(unknown.code()).setErrorMessage(unknown.message());
     }
 }

@@ -36,8 +36,8 @@ class QuorumFoundingTest {
         Set<MetadataDirectory.Content> seen = new HashSet<>();
         boolean crashed = true;
         for (int step = 0; crashed; step++) {
-            for (int seed = 0; seed < 5; seed++) {
-                SimulatedDisk disk = standalone.copy(seed);
+            for (int seed = 0; seed < 2; seed++) {
+                SimulatedDisk disk = standalone.copy(2L * step + seed);
                 crashed = crashesWhileFounding(disk, step);
                 disk.failPower();
 
