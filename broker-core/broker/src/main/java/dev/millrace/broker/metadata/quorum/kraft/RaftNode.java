@@ -75,7 +75,8 @@ public final class RaftNode {
             this.client = newClient(settings);
             client.initialize(
                     staticVoters.stream().collect(Collectors.toMap(Node::id, RaftNode::address)),
-                    new ElectionFile(environment.disk(), MetadataDirectory.NAME),
+                    new ReachableLeaderStore(
+                            new ElectionFile(environment.disk(), MetadataDirectory.NAME), this::isReachable),
                     new Metrics(time),
                     ignoresStaticVoters -> {});
         } catch (RuntimeException e) {
@@ -123,6 +124,10 @@ public final class RaftNode {
             throw new IllegalStateException(
                     "The class path has another version of kafka-raft than this release needs", e);
         }
+    }
+
+    private boolean isReachable(int node) {
+        return node == member.nodeId() || client.voterNode(node, listener).isPresent();
     }
 
     private static InetSocketAddress address(Node node) {
