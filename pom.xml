@@ -66,6 +66,7 @@
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <byte-buddy.version>1.18.3</byte-buddy.version>
     <archunit.version>1.4.2</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <awaitility.version>4.3.0</awaitility.version>

@@ -491,7 +491,8 @@ public final class SimulatedDisk implements Disk {
                     put(position, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
                 }
                 mutate("write " + path);
-                long room = capacity - used() + Math.max(0, node.size - position);
+                long room =
+                        capacity == Long.MAX_VALUE ? capacity : capacity - used() + Math.max(0, node.size - position);
                 if (bytes.length > room) {
                     put(position, Arrays.copyOf(bytes, (int) Math.max(0, room)));
                     throw new DiskFullException("no room to write " + path);

@@ -1,0 +1,2 @@
+/** Puts load on a simulated cluster, and checks the responses. */
+package dev.millrace.broker.cluster.client;

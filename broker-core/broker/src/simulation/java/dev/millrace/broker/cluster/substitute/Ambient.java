@@ -1,0 +1,42 @@
+package dev.millrace.broker.cluster.substitute;
+
+import java.util.Random;
+import java.util.UUID;
+import org.slf4j.event.Level;
+
+/** Connects the substitutes, which libraries reach through static calls, to the one running simulation. */
+public final class Ambient {
+    private static Services services;
+
+    /** The simulation's side. */
+    public interface Services {
+        Random random();
+
+        /** Returns a new thread of the running process. */
+        DelayedExecutor newThread();
+
+        boolean isTracing();
+
+        void log(Level level, String logger, String message, Throwable cause);
+    }
+
+    /** Runs tasks one at a time, on virtual time. */
+    public interface DelayedExecutor {
+        void executeIn(long delayMs, Runnable task);
+    }
+
+    private Ambient() {}
+
+    public static void install(Services running) {
+        services = running;
+    }
+
+    static Services services() {
+        return services;
+    }
+
+    /** Replaces {@link UUID#randomUUID}. */
+    public static UUID randomUUID() {
+        return new UUID(services.random().nextLong(), services.random().nextLong());
+    }
+}

@@ -1,0 +1,2 @@
+/** Simulates time, processes, machines and the network. */
+package dev.millrace.broker.cluster.world;
