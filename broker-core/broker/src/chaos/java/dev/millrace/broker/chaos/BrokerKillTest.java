@@ -106,7 +106,7 @@ class BrokerKillTest {
         }
     }
 
-    private static Map<String, String> settings() {
+    static Map<String, String> settings() {
         return Map.of(
                 "process.roles", "broker,controller",
                 "group.initial.rebalance.delay.ms", "0",

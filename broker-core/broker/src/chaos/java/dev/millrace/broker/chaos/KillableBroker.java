@@ -44,7 +44,7 @@ final class KillableBroker implements AutoCloseable {
 
     /**
      * @param folder for log.dirs and the output of the process
-     * @param settings the broker's settings, without its address and directories
+     * @param settings the broker's settings, in which the address and directories are optional
      */
     KillableBroker(Path folder, Map<String, String> settings) {
         this(folder, settings, List.of("-Xmx256m"));
@@ -55,7 +55,7 @@ final class KillableBroker implements AutoCloseable {
         this.output = folder.resolve("broker.out");
         this.port = freePort();
         Map<String, String> all = new HashMap<>(settings);
-        all.put("listeners", "PLAINTEXT://127.0.0.1:" + port);
+        all.putIfAbsent("listeners", "PLAINTEXT://127.0.0.1:" + port);
         all.putIfAbsent("log.dirs", folder.resolve("data").toString());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
@@ -138,6 +138,11 @@ final class KillableBroker implements AutoCloseable {
         ready.get(START_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
+    /** Sends SIGKILL without waiting for the end. */
+    void beginKill() {
+        process.toHandle().destroyForcibly();
+    }
+
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
@@ -155,7 +160,8 @@ final class KillableBroker implements AutoCloseable {
 
     /** Stops the broker with SIGTERM. */
     void terminate() throws InterruptedException {
-        process.destroy();
+        // Process.destroy would close the output before the last lines.
+        process.toHandle().destroy();
         if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
             throw new IllegalStateException("The broker does not stop, see " + output);
         }
@@ -175,7 +181,7 @@ final class KillableBroker implements AutoCloseable {
         kill();
     }
 
-    private static int freePort() {
+    static int freePort() {
         while (true) {
             int candidate = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
             try (ServerSocket socket = new ServerSocket(candidate, 1, InetAddress.getLoopbackAddress())) {

@@ -18,6 +18,7 @@ abstract class Load implements AutoCloseable {
 
     private final Thread thread;
     private volatile boolean finishing;
+    private volatile long restMs;
     private volatile Throwable failure;
     private final AtomicLong steps = new AtomicLong();
 
@@ -41,11 +42,18 @@ abstract class Load implements AutoCloseable {
         thread.start();
     }
 
+    /** Starts at a limited rate, with a rest after each step. */
+    final void startResting(long ms) {
+        restMs = ms;
+        start();
+    }
+
     private void runToEnd() {
         try {
             while (!finishing) {
                 step();
                 steps.incrementAndGet();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restMs));
             }
             finish();
         } catch (Throwable e) {
