@@ -149,6 +149,11 @@ public final class BrokerConfig {
         return new BrokerConfig(new Settings(settings, defaults), true);
     }
 
+    /** Returns whether the settings make this node part of a cluster. */
+    public boolean describesCluster() {
+        return cluster != null;
+    }
+
     /** Null for a standalone node. */
     @Nullable
     ClusterSettings cluster() {

@@ -49,7 +49,8 @@ class BrokerService {
 
     /** Returns the addresses of the broker, or of the configured cluster. */
     String bootstrapServers() {
-        if (broker != null) {
+        // A worker can't use the listener of a controller.
+        if (broker != null && (settings.has(Role.BROKER) || !settings.has(Role.CONNECT))) {
             return broker.bootstrapServers();
         }
         String elsewhere = settings.bootstrapServers();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.slf4j.LoggerFactory;
 
 /**
  * Owns the parts of a process, and starts and stops them in order. Weld connects the parts from a list of bean classes,
@@ -36,7 +37,8 @@ public final class MillraceServer implements AutoCloseable {
      *
      * @throws RuntimeException of the part that could not start
      */
-    public static MillraceServer start(ServerConfig settings) {
+    public static MillraceServer start(ServerConfig configured) {
+        ServerConfig settings = withDefaultRoles(configured);
         check(settings);
         ConfigProviderResolver.setInstance(new SmallRyeConfigProviderResolver());
         ConfigProviderResolver.instance().registerConfig(settings.source(), MillraceServer.class.getClassLoader());
@@ -57,6 +59,17 @@ public final class MillraceServer implements AutoCloseable {
             server.close();
             throw e;
         }
+    }
+
+    /** Leaves out the Connect worker in a cluster: the workers of several nodes would each run every connector. */
+    static ServerConfig withDefaultRoles(ServerConfig settings) {
+        if (settings.setsRoles() || !BrokerConfig.parse(settings.broker()).describesCluster()) {
+            return settings;
+        }
+        LoggerFactory.getLogger(MillraceServer.class)
+                .info(
+                        "This node of a cluster runs no connectors: add connect to process.roles on one node to run them");
+        return settings.withRoles("broker,controller");
     }
 
     /**

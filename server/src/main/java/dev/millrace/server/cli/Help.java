@@ -36,14 +36,14 @@ final class Help {
         out.println("Usage: millrace COMMAND [OPTION]... [ARGUMENT]");
         print(0, "Data pipelines on a log: a Kafka-compatible broker, a Connect runtime and streams in one program.");
         for (Command command : commands) {
-            printItem(command.name() + " " + command.arguments(), command.description());
+            printItem((command.name() + " " + command.arguments()).strip(), command.description());
         }
         printItem("help [COMMAND]", "Shows what a command takes; so does millrace COMMAND --help.");
         printOptions(withHelp(new Options()));
     }
 
     void print(Command command) {
-        out.println("Usage: millrace " + command.name() + " [OPTION]... " + command.arguments());
+        out.println(("Usage: millrace " + command.name() + " [OPTION]... " + command.arguments()).strip());
         print(0, command.description());
         printOptions(withHelp(command.options()));
     }

@@ -1,6 +1,7 @@
 package dev.millrace.server.cli;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,39 @@ final class Invocation {
     List<String> values(String option) {
         String[] values = line.getOptionValues(option);
         return values == null ? List.of() : List.of(values);
+    }
+
+    /** Returns the whole number of an option that may be given once. */
+    Optional<Integer> number(String option, int min) throws UsageException {
+        Optional<String> value = value(option);
+        return value.isEmpty() ? Optional.empty() : Optional.of(parseNumber(option, value.get(), min));
+    }
+
+    /** Returns the whole numbers of an option that may be given several times. */
+    List<Integer> numbers(String option, int min) throws UsageException {
+        List<Integer> numbers = new ArrayList<>();
+        for (String value : values(option)) {
+            numbers.add(parseNumber(option, value, min));
+        }
+        return numbers;
+    }
+
+    private static int parseNumber(String option, String value, int min) throws UsageException {
+        if (!value.matches("\\d{1,10}") || Long.parseLong(value) < min || Long.parseLong(value) > Integer.MAX_VALUE) {
+            throw new UsageException(
+                    "--" + option + " " + value + ": expected a whole number from " + min + " to " + Integer.MAX_VALUE);
+        }
+        return Integer.parseInt(value);
+    }
+
+    /** Returns whether {@code --output} asks for JSON. */
+    boolean wantsJson() throws UsageException {
+        String output = value("output").orElse("text");
+        return switch (output) {
+            case "json" -> true;
+            case "text" -> false;
+            default -> throw new UsageException("--output " + output + ": expected text or json");
+        };
     }
 
     /** Returns the values of an option in the form {@code NAME=VALUE}. */

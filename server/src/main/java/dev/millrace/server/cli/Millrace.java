@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.commons.cli.AlreadySelectedException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
@@ -22,8 +23,15 @@ public final class Millrace {
 
     private static final String VERSION = "millrace 0.1.0";
     private static final String WARM_UP = "warm-up";
+    private static final String CLUSTER = "cluster";
 
-    private final List<Command> commands = List.of(new ServerCommand(), new RunCommand());
+    private final List<Command> commands = List.of(
+            new ServerCommand(),
+            new RunCommand(),
+            new ClusterStartCommand(),
+            new ClusterStatusCommand(),
+            new ClusterStopCommand(),
+            new ClusterRebalanceCommand());
     private final PrintWriter out;
     private final PrintWriter err;
 
@@ -47,13 +55,23 @@ public final class Millrace {
     public int execute(String... arguments) {
         Logs.toStandardError();
         try {
-            return dispatch(arguments);
+            return dispatch(joinName(arguments));
         } catch (Exception | Error e) {
             ErrorLine.print(err, e);
             return 1;
         } finally {
             out.flush();
         }
+    }
+
+    /** Makes one argument of a command's name that has two words. */
+    private static String[] joinName(String... arguments) {
+        if (arguments.length < 2 || !arguments[0].equals(CLUSTER) || arguments[1].startsWith("-")) {
+            return arguments;
+        }
+        String[] joined = Arrays.copyOfRange(arguments, 1, arguments.length);
+        joined[0] = CLUSTER + " " + arguments[1];
+        return joined;
     }
 
     private int dispatch(String... arguments) throws Exception {
@@ -72,7 +90,15 @@ public final class Millrace {
                     yield 0;
                 }
                 case "help" -> {
-                    help(rest);
+                    help(joinName(rest));
+                    yield 0;
+                }
+                case CLUSTER -> {
+                    if (!List.of(rest).contains("--help") && !List.of(rest).contains("-h")) {
+                        throw new UsageException(
+                                "cluster lacks its command: expected start, status, stop or rebalance");
+                    }
+                    help(CLUSTER);
                     yield 0;
                 }
                 case WARM_UP -> execute(new WarmUpCommand(), rest);
@@ -106,6 +132,11 @@ public final class Millrace {
     private void help(String... names) throws UsageException {
         if (names.length == 0) {
             new Help(out).printOverview(commands);
+        } else if (names[0].equals(CLUSTER)) {
+            new Help(out)
+                    .printOverview(commands.stream()
+                            .filter(ClusterCommand.class::isInstance)
+                            .toList());
         } else {
             new Help(out).print(command(names[0]));
         }
@@ -117,7 +148,8 @@ public final class Millrace {
                 return command;
             }
         }
-        List<String> names = commands.stream().map(Command::name).toList();
+        List<String> names = Stream.concat(commands.stream().map(Command::name), Stream.of(CLUSTER))
+                .toList();
         throw new UsageException((name.startsWith("-") ? "no option " : "no command ") + name + meant("", name, names));
     }
 

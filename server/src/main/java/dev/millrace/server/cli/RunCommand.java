@@ -80,7 +80,7 @@ final class RunCommand implements Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
-        boolean json = isJson(invocation.value("output").orElse("text"));
+        boolean json = invocation.wantsJson();
         PrintWriter out = invocation.out();
         var run = new PipelineRun(
                 options(invocation), json ? invocation.err() : out, !json && Boolean.getBoolean("millrace.terminal"));
@@ -113,13 +113,5 @@ final class RunCommand implements Command {
                 invocation.has("fresh"),
                 invocation.values("override"),
                 only);
-    }
-
-    private static boolean isJson(String output) throws UsageException {
-        return switch (output) {
-            case "json" -> true;
-            case "text" -> false;
-            default -> throw new UsageException("--output " + output + ": expected text or json");
-        };
     }
 }

@@ -2,10 +2,12 @@ package dev.millrace.server.cli;
 
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.StopHook;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.cli.Options;
@@ -44,14 +46,19 @@ final class ServerCommand implements Command {
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException {
         Path file = invocation.argument().map(Path::of).orElse(null);
-        MillraceServer server = MillraceServer.start(ServerConfig.load(file, invocation.values("override")));
+        ServerConfig settings = ServerConfig.load(file, invocation.values("override"));
+        var stop = new ServerStop();
         var closed = new CountDownLatch(1);
         var failure = new AtomicReference<@Nullable String>();
         StopHook hook = StopHook.add(() -> {
-            server.close();
+            stop.stop();
             closed.countDown();
         });
-        invocation.out().println(readyLine(server));
+        MillraceServer server = stop.start(settings).orElse(null);
+        if (server == null) {
+            return 0;
+        }
+        invocation.out().println(readyLine(server, settings));
         invocation.out().flush();
         server.failure().thenAccept(reason -> {
             failure.set(reason);
@@ -67,8 +74,9 @@ final class ServerCommand implements Command {
         throw new UserError(reason);
     }
 
-    private static String readyLine(MillraceServer server) {
-        return "millrace ready: bootstrap " + server.bootstrapServers()
+    private static String readyLine(MillraceServer server, ServerConfig settings) {
+        boolean controllerOnly = settings.roles().equals(Set.of(Role.CONTROLLER));
+        return "millrace ready: " + (controllerOnly ? "controller " : "bootstrap ") + server.bootstrapServers()
                 + server.httpAddress().map(address -> ", http " + address).orElse("")
                 + sinceLaunch();
     }

@@ -39,7 +39,8 @@ public final class ServerConfig {
                     ConfigDef.Type.LIST,
                     "broker,controller,connect",
                     ConfigDef.Importance.HIGH,
-                    "Parts of the process: `broker` and `controller` together, `connect` for connectors and their REST API.")
+                    "Parts of the process: `broker`, `controller`, and `connect` for connectors and their REST API."
+                            + " In a cluster the default is `broker,controller`.")
             .define(
                     BOOTSTRAP_SERVERS,
                     ConfigDef.Type.LIST,
@@ -132,6 +133,18 @@ public final class ServerConfig {
                 .withSources(new PropertiesConfigSource(settings, "file", 200))
                 .withSources(new PropertiesConfigSource(overrides, "--override", 300))
                 .build());
+    }
+
+    /** Returns whether the file or an override names the roles. */
+    public boolean setsRoles() {
+        return source.getConfigValue(PROCESS_ROLES).getConfigSourceOrdinal() > 0;
+    }
+
+    /** Returns these settings with other roles. */
+    public ServerConfig withRoles(String names) {
+        Map<String, String> all = new LinkedHashMap<>();
+        source.getPropertyNames().forEach(key -> all.put(key, raw(key)));
+        return of(all, Map.of(PROCESS_ROLES, names));
     }
 
     public Set<Role> roles() {

@@ -22,7 +22,16 @@ public final class Logs {
     /** Keeps the logger alive, and with it its level. */
     private static final Logger OURS = Logger.getLogger("dev.millrace");
 
+    private static final Logger CLIENTS = Logger.getLogger("org.apache.kafka.clients");
+
     private Logs() {}
+
+    /** Drops the warnings of Kafka's clients, for a command that reports unreachable brokers itself. */
+    public static void hideClientRetries() {
+        if (!isConfiguredElsewhere()) {
+            CLIENTS.setLevel(Level.SEVERE);
+        }
+    }
 
     /** Logs to standard error. */
     public static void toStandardError() {
@@ -72,6 +81,7 @@ public final class Logs {
             old.close();
         }
         handler.setLevel(Level.ALL);
+        handler.setFilter(new RoutineLines());
         root.addHandler(handler);
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.server.run;
 
 import dev.millrace.connect.pipeline.Pipeline;
+import dev.millrace.server.TextTable;
 import dev.millrace.server.UserError;
 import java.sql.Connection;
 import java.sql.Driver;

@@ -48,6 +48,22 @@ class MillraceTest {
     }
 
     @Test
+    void shows_help_for_the_cluster_commands() {
+        assertThat(execute("cluster", "--help")).isZero();
+        assertThat(execute("cluster", "start", "--help")).isZero();
+        assertThat(execute("help", "cluster", "rebalance")).isZero();
+        assertThat(out.toString()).contains("cluster status", "--base-port", "--dry-run");
+    }
+
+    @Test
+    void refuses_wrong_arguments_of_the_cluster_commands() {
+        assertThat(refusal("cluster")).contains("expected start, status, stop or rebalance");
+        assertThat(refusal("cluster", "statu")).contains("did you mean cluster status?");
+        assertThat(refusal("cluster", "start", "-n", "0")).contains("--nodes 0: expected a whole number from 1");
+        assertThat(refusal("cluster", "stop", "2")).contains("one argument too many: 2");
+    }
+
+    @Test
     void without_a_command_says_how_to_get_help() {
         assertThat(execute()).isEqualTo(2);
         assertThat(err.toString()).startsWith("millrace: no command given").contains("--help");

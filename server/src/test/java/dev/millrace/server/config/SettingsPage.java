@@ -1,6 +1,7 @@
 package dev.millrace.server.config;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
@@ -24,6 +26,14 @@ final class SettingsPage {
     /** Folders of the machine that writes the page. */
     private static final Map<String, String> DEFAULTS_PER_MACHINE =
             Map.of("state.dir", "`millrace-streams` in the system's folder for temporary files");
+
+    private static final Map<String, String> IN_CLUSTER = Map.of(
+            "listeners",
+            "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
+            "controller.quorum.bootstrap.servers",
+            "127.0.0.1:9093",
+            "controller.quorum.auto.join.enable",
+            "true");
 
     private final StringBuilder page = new StringBuilder();
 
@@ -65,6 +75,7 @@ final class SettingsPage {
                 """);
         definitions(Settings.definition(), "");
         brokers();
+        cluster();
         topics();
         return page.toString();
     }
@@ -82,9 +93,11 @@ final class SettingsPage {
     }
 
     private void brokers() {
+        Map<String, String> defaults = new HashMap<>(BrokerConfig.defaults());
+        defaults.putAll(ClusterSettings.DEFAULTS);
         Set<String> withoutEffect = new TreeSet<>();
         for (ConfigKey key : KnownConfigs.broker().values()) {
-            if (!hasEffect(key)) {
+            if (!hasEffect(key, Map.of()) && !hasEffect(key, IN_CLUSTER)) {
                 withoutEffect.add(key.name());
             }
         }
@@ -102,7 +115,7 @@ final class SettingsPage {
             if (!withoutEffect.contains(key.name())) {
                 row(
                         "`" + key.name() + "`",
-                        value(BrokerConfig.defaults().getOrDefault(key.name(), key.defaultValue())),
+                        value(defaults.getOrDefault(key.name(), key.defaultValue())),
                         changes(key.update()));
             }
         }
@@ -112,15 +125,34 @@ final class SettingsPage {
     }
 
     /** Asks the broker's own check, which names settings without effect. */
-    private static boolean hasEffect(ConfigKey key) {
+    private static boolean hasEffect(ConfigKey key, Map<String, String> others) {
         Map<String, String> settings = new HashMap<>(BrokerConfig.defaults());
         settings.put(key.name(), Objects.requireNonNullElse(key.defaultValue(), "1"));
+        settings.putAll(others);
         try {
             return BrokerConfig.parse(settings).notices().stream()
                     .noneMatch(notice -> notice.startsWith("Setting " + key.name() + " has no effect"));
         } catch (ConfigException e) {
             return true; // A wrong value matters only where the setting has an effect.
         }
+    }
+
+    private void cluster() {
+        page.append("""
+
+                ## Cluster
+
+                Settings of the quorum and of replication have an effect only in a cluster. These defaults differ from Apache Kafka's,
+                mostly for a faster failover.
+
+                | setting | default | Apache Kafka |
+                |---|---|---|
+                """);
+        new TreeMap<>(ClusterSettings.DEFAULTS)
+                .forEach((name, standard) -> row(
+                        "`" + name + "`",
+                        value(standard),
+                        value(KnownConfigs.broker().get(name).defaultValue())));
     }
 
     private void topics() {

@@ -1,4 +1,4 @@
-package dev.millrace.server.run;
+package dev.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,21 +1,20 @@
-package dev.millrace.server.run;
+package dev.millrace.server;
 
-import dev.millrace.server.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats rows as a table. Columns are as wide as necessary, and numbers are aligned to the right. */
-final class TextTable {
+public final class TextTable {
 
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
 
-    TextTable(List<String> header) {
+    public TextTable(List<String> header) {
         this.columns = header.size();
         add(header);
     }
 
-    void add(List<String> row) {
+    public void add(List<String> row) {
         if (row.size() != columns) {
             throw new IllegalArgumentException("Expected " + columns + " columns, got " + row.size());
         }
@@ -24,7 +23,7 @@ final class TextTable {
     }
 
     /** Returns one line per row, each with a line feed. */
-    String render() {
+    public String render() {
         int[] widths = new int[columns];
         boolean[] numeric = new boolean[columns];
         for (int c = 0; c < columns; c++) {

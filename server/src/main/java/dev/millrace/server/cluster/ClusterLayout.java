@@ -1,0 +1,86 @@
+package dev.millrace.server.cluster;
+
+import dev.millrace.server.UserError;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Decides the roles, ports and settings of a cluster on one machine. Each node has two consecutive ports. */
+record ClusterLayout(int nodes, int basePort) {
+
+    static final ClusterLayout DEFAULT = new ClusterLayout(3, 9092);
+    static final String HOST = "127.0.0.1";
+
+    private static final int VOTERS_MAX = 5;
+    private static final int REPLICAS_MAX = 3;
+    private static final int PORT_MAX = 65_535;
+
+    ClusterLayout {
+        if (basePort + 2L * nodes - 1 > PORT_MAX) {
+            throw new UserError(nodes + " nodes from port " + basePort + " need ports above " + PORT_MAX
+                    + ": lower --base-port or --nodes");
+        }
+    }
+
+    List<Integer> ids() {
+        return IntStream.rangeClosed(1, nodes).boxed().toList();
+    }
+
+    /** Returns an odd number: one more voter would tolerate no further failure. */
+    int voters() {
+        return Math.min(VOTERS_MAX, nodes % 2 == 0 ? nodes - 1 : nodes);
+    }
+
+    boolean isVoter(int id) {
+        return id <= voters();
+    }
+
+    List<Integer> ports(int id) {
+        return isVoter(id) ? List.of(brokerPort(id), controllerPort(id)) : List.of(brokerPort(id));
+    }
+
+    String address(int id) {
+        return HOST + ":" + brokerPort(id);
+    }
+
+    String bootstrapServers() {
+        return ids().stream().map(this::address).collect(Collectors.joining(","));
+    }
+
+    /** Returns the text of a node's settings file. */
+    String settings(int id) {
+        int replicas = Math.min(REPLICAS_MAX, nodes);
+        int inSync = Math.max(1, replicas - 1);
+        return String.join(
+                "\n",
+                "# Further settings may be added. They apply from the node's next start.",
+                "node.id=" + id,
+                "process.roles=" + (isVoter(id) ? "broker,controller" : "broker"),
+                "listeners=PLAINTEXT://" + address(id) + (isVoter(id) ? ",CONTROLLER://" + controllerAddress(id) : ""),
+                "controller.quorum.bootstrap.servers="
+                        + ids().stream()
+                                .filter(this::isVoter)
+                                .map(this::controllerAddress)
+                                .collect(Collectors.joining(",")),
+                "controller.quorum.auto.join.enable=" + isVoter(id),
+                "log.dirs=data",
+                "default.replication.factor=" + replicas,
+                "min.insync.replicas=" + inSync,
+                "offsets.topic.replication.factor=" + replicas,
+                "transaction.state.log.replication.factor=" + replicas,
+                "transaction.state.log.min.isr=" + inSync,
+                "group.initial.rebalance.delay.ms=0\n");
+    }
+
+    private String controllerAddress(int id) {
+        return HOST + ":" + controllerPort(id);
+    }
+
+    private int brokerPort(int id) {
+        return basePort + 2 * (id - 1);
+    }
+
+    private int controllerPort(int id) {
+        return brokerPort(id) + 1;
+    }
+}
