@@ -88,13 +88,18 @@ class ClusterChaosTest {
             log("KILL nodes " + dead);
             cluster.kill(dead);
 
-            assertThat(loads.read("written")).isEqualTo(written);
+            // The test counts records, because only a leader reports the end offset.
+            var reader = new CommittedReader("late", cluster.bootstrapServers(), "written", ClusterLoads.PARTITIONS);
+            reader.start();
+            KillableCluster.eventually(() -> assertThat(reader.count()).isEqualTo(ClusterLoads.PARTITIONS));
             log("all partitions read");
             assertThat(writeToEachPartition("refused"))
                     .allSatisfy(sent -> assertThatThrownBy(sent::get).hasCauseInstanceOf(RetriableException.class));
 
             cluster.restart(dead);
             recover("KILL of two nodes");
+            reader.end();
+            assertThat(reader.seen()).isEqualTo(written);
         }
         loads.verify();
     }

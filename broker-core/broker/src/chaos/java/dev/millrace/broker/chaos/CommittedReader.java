@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -20,6 +21,7 @@ final class CommittedReader extends Load {
 
     private final KafkaConsumer<String, String> consumer;
     private final List<List<Seen>> seen = new ArrayList<>();
+    private final AtomicLong count = new AtomicLong();
 
     CommittedReader(String name, String bootstrapServers, String topic, int partitions) {
         super(name);
@@ -62,6 +64,7 @@ final class CommittedReader extends Load {
     void step() {
         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
             seen.get(record.partition()).add(new Seen(record.offset(), record.value()));
+            count.incrementAndGet();
         }
     }
 
@@ -86,6 +89,11 @@ final class CommittedReader extends Load {
             lag += end.getValue() - consumer.position(end.getKey());
         }
         return lag;
+    }
+
+    /** Returns the number of records so far. Any thread. */
+    long count() {
+        return count.get();
     }
 
     /** Returns the records by partition, in order of arrival. Call after the end. */
