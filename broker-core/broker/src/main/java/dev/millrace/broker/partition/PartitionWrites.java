@@ -108,6 +108,10 @@ public final class PartitionWrites {
      * @throws ApiException when this broker does not lead the partition
      */
     public boolean needsVerification(TransactionalBatch batch, boolean raisesEpoch) {
+        if (replication.isCutOff()) {
+            // A coordinator on this broker may be outdated too, and would fence a producer with a newer epoch.
+            throw PartitionReplication.cutOffError();
+        }
         return !partition.leading().log().isInTransaction(batch.producerId(), batch.producerEpoch())
                 && !verifications.isVerified(batch)
                 && (raisesEpoch || partition.config().verifiesTransactions());

@@ -69,7 +69,13 @@ final class EndTransactionRules {
         if (error == Errors.NONE && state instanceof TransactionState.Ending) {
             error = Errors.CONCURRENT_TRANSACTIONS;
         } else if (error == Errors.NONE && command.committed() && state instanceof TransactionState.Idle) {
-            error = Errors.INVALID_TXN_STATE;
+            // Brokers may have added the partitions at a newer coordinator. Writing the same state again holds the
+            // fatal
+            // answer back until the replicas have confirmed this coordinator.
+            return Decision.<TransactionEvent>builder()
+                    .event(new TransactionEvent.StateEntered(command.transactionalId(), state))
+                    .answer(command.callback(), EndTransaction.Result.of(Errors.INVALID_TXN_STATE))
+                    .build();
         }
         if (error != Errors.NONE) {
             return Decision.answer(command.callback(), EndTransaction.Result.of(error));

@@ -70,6 +70,16 @@ class TransactionShardVersion2Test {
         }
 
         @Test
+        void sends_a_commit_to_the_new_coordinator_when_it_was_replaced_unawares() {
+            scene.partition.holdHighWatermark();
+
+            var commit = scene.commit(ID, producer);
+            scene.resign();
+
+            assertThat(commit.error()).isEqualTo(Errors.NOT_COORDINATOR);
+        }
+
+        @Test
         void refuses_to_commit() {
             assertThat(committed(producer)).isEqualTo(refused(Errors.INVALID_TXN_STATE));
             assertThat(scene.status(ID)).isEqualTo("Empty");
