@@ -121,7 +121,10 @@ final class LeaderFetcher {
     private void retryLater() {
         state = State.IDLE;
         long number = requests;
-        if (!session.isEmpty()) {
+        if (session.isEmpty()) {
+            // No fetch follows, so the next addition has to start one.
+            partitionAdded = false;
+        } else {
             loop.scheduleIn(RETRY_MS, () -> {
                 if (state == State.IDLE && number == requests) {
                     fetch();
