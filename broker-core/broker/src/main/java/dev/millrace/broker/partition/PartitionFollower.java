@@ -90,6 +90,10 @@ public final class PartitionFollower {
 
     private void append(Leadership.Following following, LeaderResponse.Batches fetched) throws IOException {
         PartitionLog log = following.log();
+        if (hasUncheckedTail(following, fetched.logStartOffset())) {
+            log.truncateFullyAndStartAt(log.logEndOffset());
+            partition.onTruncated(log);
+        }
         ByteBuffer batches = ReplicatedBatches.appendable(fetched.batches(), following.leaderEpoch());
         if (batches.hasRemaining()) {
             long firstOffset = ReplicatedBatches.firstOffset(batches);
@@ -107,6 +111,17 @@ public final class PartitionFollower {
         }
         partition.replication().adoptHighWatermark(log, fetched.highWatermark());
         partition.retention().advanceLogStart(log, Math.min(fetched.logStartOffset(), partition.highWatermark()));
+    }
+
+    /**
+     * Returns whether the log ends with records of an earlier leader that may never have been committed. The leader has
+     * deleted their offsets, so it can't report a divergence.
+     */
+    private boolean hasUncheckedTail(Leadership.Following following, long leaderStart) {
+        PartitionLog log = following.log();
+        return leaderStart >= log.logEndOffset()
+                && partition.highWatermark() < log.logEndOffset()
+                && log.latestEpoch().orElse(Partition.NO_EPOCH) < following.leaderEpoch();
     }
 
     /** Cuts the log where the leader's epoch ends in either log. If this log lacks that epoch, the next fetch diverges again, further back. */
