@@ -114,7 +114,9 @@ public final class BrokerLifecycle {
         ClusterImage image = context.image().get();
         BrokerImage own = image.broker(context.nodeId());
         boolean registered = own != null && own.epoch() == session.epoch();
-        if (!registered && serving) {
+        // A late registration of the previous process can replace this one before its first heartbeat.
+        boolean replaced = own != null && own.epoch() > session.epoch();
+        if (replaced || (!registered && serving)) {
             fail(
                     "this broker was unregistered, or another process has taken its id. Restart it with a node.id of its own");
             return;
