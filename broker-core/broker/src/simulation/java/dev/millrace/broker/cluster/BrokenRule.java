@@ -23,7 +23,10 @@ enum BrokenRule {
             "return partition.image().isr().contains(replica)",
             "return (proposal == null && partition.image().isr().contains(replica))"),
     IGNORES_PROPOSED_MEMBER(
-            "partition.InSyncReplicas", "proposal != null && proposal.brokerEpochs().containsKey(replica)", "false"),
+            Scenario.LATE_ISR_EXPANSION,
+            "partition.InSyncReplicas",
+            "proposal != null && proposal.brokerEpochs().containsKey(replica)",
+            "false"),
     ADMITS_LAGGING_FOLLOWER("partition.InSyncReplicas", "fetch.offset() >= committedMax", "true"),
     KEEPS_REJECTED_PROPOSAL("partition.PartitionReplication", "isr.onRejected(proposal);", ""),
     SKIPS_TRUNCATION("partition.PartitionFollower", "log.truncateTo(end);", "if (end >= 0) { return false; }"),
@@ -45,6 +48,17 @@ enum BrokenRule {
     COORDINATOR_LOADS_TO_HIGH_WATERMARK(
             "coordinator.ShardLifecycle", "partition.logEndOffset()", "partition.highWatermark()"),
     QUORUM_SKIPS_FLUSH("metadata.quorum.kraft.QuorumLog", "DiskAccess.perform(log::flush);", ""),
+    EMPTY_FETCHER_STAYS_IDLE(
+            Scenario.LEADERS_MOVE_DURING_LOST_FETCH,
+            "replication.LeaderFetcher",
+            "partitionAdded = false; } else",
+            "} else"),
+    KEEPS_UNCHECKED_TAIL(
+            Scenario.DELETION_HIDES_DIVERGENCE,
+            "partition.PartitionFollower",
+            "leaderStart >= log.logEndOffset()",
+            "false"),
+    REPLACED_BROKER_WAITS(Scenario.LATE_REGISTRATION, "membership.BrokerLifecycle", "replaced ||", ""),
     KEEPS_LEADER_WITHOUT_ADDRESS(
             Scenario.RESTART_BEFORE_FIRST_SNAPSHOT,
             "metadata.quorum.kraft.RaftNode",

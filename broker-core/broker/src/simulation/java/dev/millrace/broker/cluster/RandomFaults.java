@@ -47,6 +47,7 @@ final class RandomFaults {
         CUT_ONE_WAY,
         CUT_REPLICATION,
         CUT_METADATA,
+        DEPOSE,
         FLAKY_NETWORK,
         SLOW_API,
         PAUSE,
@@ -103,6 +104,7 @@ final class RandomFaults {
                                 && route.port() == Route.CONTROLLER_PORT
                                 && route.key() == ApiKeys.FETCH,
                         durationMs);
+            case DEPOSE -> obstruct(route -> route.sustainsLeader(node), durationMs);
             case FLAKY_NETWORK -> obstruct(route -> time.oneIn(10), durationMs);
             case SLOW_API -> {
                 ApiKeys key = time.anyOf(SLOW_KEYS);
@@ -129,7 +131,7 @@ final class RandomFaults {
             case WIPE -> wipe(machine, restart);
             case REASSIGN -> reassign();
             case ELECT -> load.administrator().electPreferredLeaders();
-            case DELETE_RECORDS -> load.deleteRecords();
+            case DELETE_RECORDS -> Load.PARTITIONS.forEach(partition -> load.deleteRecords(partition, Long.MAX_VALUE));
         }
     }
 

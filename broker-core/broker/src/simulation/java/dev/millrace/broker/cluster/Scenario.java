@@ -3,8 +3,13 @@ package dev.millrace.broker.cluster;
 import dev.millrace.broker.cluster.client.Load;
 import dev.millrace.broker.cluster.world.Layout;
 import dev.millrace.broker.cluster.world.Machine;
+import dev.millrace.broker.cluster.world.Route;
 import dev.millrace.broker.cluster.world.Timeline;
 import dev.millrace.broker.cluster.world.World;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The faults of a run. The seed chooses all that a scenario leaves open. */
@@ -36,6 +41,74 @@ enum Scenario {
                 joining.kill();
             }
         }
+    },
+
+    /** A follower catches up and is cut off again, while the proposal to add it to the ISR is under way. */
+    LATE_ISR_EXPANSION {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            Predicate<Route> fetches =
+                    route -> route.crosses(3) && route.port() == Route.BROKER_PORT && route.key() == ApiKeys.FETCH;
+            world.links().hold(fetches, 2_500);
+            world.time().runFor(2_500);
+            world.links().hold(route -> route.key() == ApiKeys.ALTER_PARTITION, 2_000);
+            world.time().runFor(500);
+            world.links().hold(fetches, 2_000);
+            world.time().runFor(2_000);
+        }
+    },
+
+    /** A fetcher gains a partition and loses all of them while its first fetch hangs. Later it is needed again. */
+    LEADERS_MOVE_DURING_LOST_FETCH {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            moveLeaders(world, load, Load.ALL, 1);
+            world.time().runFor(500);
+            world.links().drop(route -> route.equals(new Route(3, 2, Route.BROKER_PORT, ApiKeys.FETCH)), 1_000);
+            moveLeaders(world, load, List.of(Load.OFFSETS), 2);
+            moveLeaders(world, load, List.of(Load.TRANSACTIONS), 2);
+            moveLeaders(world, load, Load.ALL, 1);
+            world.time().runFor(1_000);
+            moveLeaders(world, load, Load.ALL, 2);
+            world.time().runFor(500);
+        }
+    },
+
+    /** A deposed leader returns with uncommitted records, and its successor's log starts exactly where they end. */
+    DELETION_HIDES_DIVERGENCE {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            moveLeaders(world, load, Load.PARTITIONS, 3);
+            world.time().runFor(500);
+            world.links().drop(route -> route.sustainsLeader(3), UNTIL_HEALED_MS);
+            world.time().runFor(5_000);
+            world.machine(3).partitions().stream()
+                    .filter(replica -> replica.id().topic().equals(Load.TOPIC))
+                    .forEach(replica -> load.deleteRecords(replica.id().topicPartition(), replica.logEndOffset()));
+            world.time().runFor(500);
+        }
+    },
+
+    /** The registration of a dead process arrives after that of its successor, which has not opened its logs yet. */
+    LATE_REGISTRATION {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            Machine machine = world.machine(3);
+            machine.kill();
+            world.time().runFor(2_500);
+            world.links().hold(route -> route.key() == ApiKeys.BROKER_REGISTRATION, 500);
+            machine.start();
+            world.time().runFor(200);
+            machine.kill();
+            world.links().heal();
+            world.links().hold(route -> route.from() == 3 && route.key() != ApiKeys.BROKER_REGISTRATION, 500);
+            machine.start();
+            world.time().runFor(500);
+        }
     };
 
     private static final long WARM_UP_MS = 300;
@@ -45,6 +118,17 @@ enum Scenario {
 
     Layout layout(Timeline time) {
         return this == RANDOM_FAULTS ? Layout.random(time) : new Layout(3, false, false, false);
+    }
+
+    private static void moveLeaders(World world, Load load, List<TopicPartition> partitions, int leader) {
+        List<Integer> replicas = Stream.of(leader, 1, 2, 3).distinct().toList();
+        partitions.forEach(partition -> load.administrator().reassign(partition, replicas));
+        world.await("node " + leader + " leads " + partitions, () -> {
+            load.administrator().electPreferredLeaders();
+            return partitions.stream()
+                    .allMatch(partition ->
+                            world.latestImage().leaderOf(partition.topic(), partition.partition()) == leader);
+        });
     }
 
     private static void warmUp(World world, Load load) {

@@ -78,6 +78,7 @@ public final class Administrator {
     }
 
     void deleteRecords(TopicPartition partition, long beforeOffset) {
+        int leader = world.latestImage().leaderOf(partition.topic(), partition.partition());
         var range = new DeleteRecordsRequestData.DeleteRecordsPartition()
                 .setPartitionIndex(partition.partition())
                 .setOffset(beforeOffset);
@@ -85,7 +86,7 @@ public final class Administrator {
                 .setName(partition.topic())
                 .setPartitions(List.of(range));
         send(
-                caller.leaderOf(partition),
+                leader < 0 ? caller.anyNode() : leader,
                 new DeleteRecordsRequest.Builder(new DeleteRecordsRequestData()
                         .setTimeoutMs(Caller.TIMEOUT_MS)
                         .setTopics(List.of(topic))));

@@ -59,13 +59,11 @@ public final class Load {
     }
 
     /** Deletes records that are read. A producer's latest batch stays: a new replica needs it to recognize duplicates. */
-    public void deleteRecords() {
-        for (TopicPartition partition : PARTITIONS) {
-            long offset = producers.get(partition.partition()).acknowledgedOffset()
-                    - world.time().random().nextInt(2);
-            administrator.deleteRecords(
-                    partition, readers.get(partition.partition()).release(offset));
-        }
+    public void deleteRecords(TopicPartition partition, long offsetMax) {
+        long offset = producers.get(partition.partition()).acknowledgedOffset()
+                - world.time().random().nextInt(2);
+        administrator.deleteRecords(
+                partition, readers.get(partition.partition()).release(Math.min(offset, offsetMax)));
     }
 
     public void finishWriting() {

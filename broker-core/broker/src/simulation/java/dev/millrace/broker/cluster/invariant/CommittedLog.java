@@ -1,5 +1,6 @@
 package dev.millrace.broker.cluster.invariant;
 
+import dev.millrace.broker.metadata.image.PartitionImage;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class CommittedLog {
     private final Map<Integer, Long> endsByEpoch = new TreeMap<>();
 
     private long end;
+    private int partitionEpochMax;
 
     /** @param logEnd the leader's log end when it took over */
     public record Election(int leader, int epoch, long logEnd) {}
@@ -58,6 +60,17 @@ public final class CommittedLog {
                 .orElse(0);
         requireCovers(election, required);
         return required;
+    }
+
+    /** Checks a replica that the controller could elect, unless a replica has seen a later state of the partition. */
+    void onReplica(int node, PartitionImage image, long logEnd) {
+        partitionEpochMax = Math.max(partitionEpochMax, image.partitionEpoch());
+        if (logEnd < end && image.partitionEpoch() == partitionEpochMax) {
+            Invariant.CANDIDATE_HAS_COMMITTED.require(
+                    !image.isr().contains(node) && !image.recovery().eligible().contains(node),
+                    () -> id + " is committed up to " + end + ", but ends at " + logEnd + " on node " + node + " of "
+                            + image);
+        }
     }
 
     private void requireCovers(Election election, long offset) {

@@ -24,9 +24,15 @@ final class ReplicaWatch {
 
     void check() {
         ReplicaProbe now = ReplicaProbe.of(partition);
-        if (now == null || now.equals(previous)) {
-            return;
+        if (now != null) {
+            committed.onReplica(node, partition.image(), now.log().logEndOffset());
+            if (!now.equals(previous)) {
+                onChange(now);
+            }
         }
+    }
+
+    private void onChange(ReplicaProbe now) {
         time.trace(this::toString);
         if (now.leads() && previous != null && previous.leads() && previous.leaderEpoch() == now.leaderEpoch()) {
             Invariant.HIGH_WATERMARK_GROWS.require(

@@ -59,7 +59,9 @@ final class Substitution extends ClassVisitor {
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
             boolean randomId = owner.equals("java/util/UUID") && name.equals("randomUUID");
-            super.visitMethodInsn(opcode, randomId ? SUBSTITUTES + "Ambient" : owner, name, descriptor, isInterface);
+            // The order of unmodifiable sets and maps differs between JVMs.
+            String method = owner.equals("java/util/stream/Collectors") ? name.replace("toUnmodifiable", "to") : name;
+            super.visitMethodInsn(opcode, randomId ? SUBSTITUTES + "Ambient" : owner, method, descriptor, isInterface);
             if (opcode == Opcodes.INVOKESTATIC
                     && (owner.equals("java/util/Set") || owner.equals("java/util/Map"))
                     && !name.equals("entry")) {

@@ -33,6 +33,11 @@ public record Route(int from, int to, int port, ApiKeys key) {
         return (from == node) != (to == node) && from != CLIENTS && to != CLIENTS;
     }
 
+    /** Returns whether a leader needs the route for its followers or its session. Writes and markers take other routes. */
+    public boolean sustainsLeader(int node) {
+        return crosses(node) && (key == ApiKeys.FETCH || port == CONTROLLER_PORT);
+    }
+
     @Override
     public String toString() {
         return from + ">" + to + ":" + port + " " + key;
