@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
@@ -237,6 +238,17 @@ class RecordApisTest {
 
     @Nested
     class Fetch {
+        @Test
+        void refuses_many_partitions_of_a_follower_in_little_memory() {
+            FetchRequestData request = fetch(IntStream.range(0, 100)
+                    .mapToObj(partition -> from(partition, 0))
+                    .toArray(FetchRequestData.FetchPartition[]::new));
+            request.topics().get(0).setTopicId(broker.createTopic("wide", 100));
+            request.replicaState().setReplicaId(2);
+
+            assertThat(broker.send(request, FetchResponse.class).errorCounts())
+                    .containsEntry(Errors.NOT_LEADER_OR_FOLLOWER, 100);
+        }
 
         @Test
         void returns_available_records_at_once() {
