@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 record ClusterLayout(int nodes, int basePort) {
 
     static final ClusterLayout DEFAULT = new ClusterLayout(3, 9092);
-    static final String HOST = "127.0.0.1";
 
+    private static final String HOST = "127.0.0.1";
     private static final int VOTERS_MAX = 5;
     private static final int REPLICAS_MAX = 3;
     private static final int PORT_MAX = 65_535;

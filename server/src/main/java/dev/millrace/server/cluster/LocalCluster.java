@@ -3,6 +3,7 @@ package dev.millrace.server.cluster;
 import dev.millrace.server.UserError;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ public final class LocalCluster {
 
     private static void requireFree(int id, int port) {
         try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(ClusterLayout.HOST, port));
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         } catch (IOException e) {
             throw new UserError(
                     "port " + port + " of node " + id + " can't be used (" + e.getMessage()

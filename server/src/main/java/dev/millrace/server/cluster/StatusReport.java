@@ -58,7 +58,8 @@ record StatusReport(
         lines.add("partitions: " + partitions + ", under-replicated: " + underReplicated + ", without a leader: "
                 + withoutLeader);
         if (activeController == null) {
-            lines.add("Roles and leaders are one broker's view. Start a majority of the controllers.");
+            lines.add(
+                    "This is one broker's view; its leaders may serve reads only. Start a majority of the controllers.");
         }
         return lines;
     }
