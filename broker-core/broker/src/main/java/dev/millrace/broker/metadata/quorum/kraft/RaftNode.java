@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -186,7 +187,7 @@ public final class RaftNode {
 
     /** Handles a request of the Raft protocol. */
     public CompletableFuture<ApiMessage> handle(String listenerName, RequestHeader header, ApiMessage request) {
-        if (!driver.isRunning()) {
+        if (!driver.isRunning() || isResignationOfUnknownLeader(request)) {
             return CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception());
         }
         var inbound = new RaftRequest.Inbound(
@@ -197,6 +198,14 @@ public final class RaftNode {
                 time.milliseconds());
         client.handle(inbound);
         return inbound.completion.thenApply(RaftMessage::data);
+    }
+
+    /** A resignation may lack the leader's address. kafka-raft fails on it unless the log has one, which a new disk does not. */
+    private boolean isResignationOfUnknownLeader(ApiMessage request) {
+        return request instanceof EndQuorumEpochRequestData resignation
+                && resignation.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(partition -> !isReachable(partition.leaderId()));
     }
 
     /** Lets another voter take over if this one leads, then closes the log. */
