@@ -59,6 +59,11 @@ enum BrokenRule {
             "leaderStart >= log.logEndOffset()",
             "false"),
     REPLACED_BROKER_WAITS(Scenario.LATE_REGISTRATION, "membership.BrokerLifecycle", "replaced ||", ""),
+    FOLLOWS_UNKNOWN_LEADER(
+            Scenario.RESIGNATION_REACHES_NEW_DISK,
+            "metadata.quorum.kraft.RaftNode",
+            "|| isResignationOfUnknownLeader(request)",
+            ""),
     KEEPS_LEADER_WITHOUT_ADDRESS(
             Scenario.RESTART_BEFORE_FIRST_SNAPSHOT,
             "metadata.quorum.kraft.RaftNode",

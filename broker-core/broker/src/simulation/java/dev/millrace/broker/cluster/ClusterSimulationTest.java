@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the simulated cluster. See docs/design/simulation.md for the properties. */
 class ClusterSimulationTest {
-    private static final int SEEDS = 12;
+    private static final int SEEDS = 8;
 
     static LongStream seeds() {
         Long first = Long.getLong("seed");

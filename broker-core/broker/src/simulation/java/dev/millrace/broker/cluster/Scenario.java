@@ -43,6 +43,25 @@ enum Scenario {
         }
     },
 
+    /** The quorum's leader resigns, and informs a voter whose new disk has no addresses yet. */
+    RESIGNATION_REACHES_NEW_DISK {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            world.links()
+                    .drop(
+                            route -> route.to() == 3
+                                    && (route.key() == ApiKeys.FETCH || route.key() == ApiKeys.BEGIN_QUORUM_EPOCH),
+                            UNTIL_HEALED_MS);
+            world.machine(3).kill();
+            world.machine(3).replaceDisk();
+            world.machine(3).start();
+            world.time().runFor(300);
+            world.machine(2).process().pause(2_000);
+            world.time().runFor(2_000);
+        }
+    },
+
     /** A follower catches up and is cut off again, while the proposal to add it to the ISR is under way. */
     LATE_ISR_EXPANSION {
         @Override

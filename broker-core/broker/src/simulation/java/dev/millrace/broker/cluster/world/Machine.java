@@ -78,10 +78,6 @@ public final class Machine {
         return node != null && node.isReady() && crashAtOperation == NEVER;
     }
 
-    public boolean isRunning() {
-        return node != null;
-    }
-
     public ClusterImage image() {
         return node == null ? ClusterImage.empty("") : node.image();
     }
