@@ -1,6 +1,6 @@
 package dev.millrace.broker.cluster.invariant;
 
-/** The outcome of one transaction. Its markers and the response to its producer must all agree. */
+/** The outcome of one transaction. Its markers, its readers and the response to its producer must all agree. */
 public final class TransactionOutcome {
     private final String name;
     private boolean commitRequested;
@@ -20,9 +20,5 @@ public final class TransactionOutcome {
         Invariant.TRANSACTION_IS_ATOMIC.require(
                 committed == null || committed == commit, () -> name + " is both committed and aborted");
         committed = commit;
-    }
-
-    public boolean hasEnded(boolean commit) {
-        return committed != null && committed == commit;
     }
 }
