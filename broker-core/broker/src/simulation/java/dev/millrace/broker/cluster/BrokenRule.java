@@ -40,6 +40,7 @@ enum BrokenRule {
     READS_OPEN_TRANSACTIONS("partition.PartitionReads", "openLog.lastStableOffset(committed)", "committed"),
     HIDES_ABORTED_TRANSACTIONS("partition.PartitionReads", "limit == ReadLimit.LAST_STABLE_OFFSET", "false"),
     CONFIRMS_UNREPLICATED_MARKER(
+            Scenario.LEADER_DIES_WITH_MARKER,
             "partition.PartitionWrites",
             "result, PartitionReplication.ACKS_ALL, timeoutMs",
             "result, (short) 0, timeoutMs"),

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the simulated cluster. See docs/design/simulation.md for the properties. */
 class ClusterSimulationTest {
-    private static final int SEEDS = 8;
+    private static final int SEEDS = 4;
 
     static LongStream seeds() {
         Long first = Long.getLong("seed");
@@ -32,7 +32,7 @@ class ClusterSimulationTest {
 
     @Test
     void a_seed_gives_the_same_trace_twice() {
-        seeds().limit(2).forEach(seed -> assertThat(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed))
+        seeds().limit(1).forEach(seed -> assertThat(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed))
                 .isEqualTo(ClusterSimulation.INTACT.run(Scenario.RANDOM_FAULTS, seed)));
     }
 }

@@ -62,6 +62,26 @@ enum Scenario {
         }
     },
 
+    /** A leader appends a marker after it has lost its followers, and dies. */
+    LEADER_DIES_WITH_MARKER {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            moveLeaders(world, load, Load.ALL, 1);
+            moveLeaders(world, load, Load.PARTITIONS, 3);
+            world.links().hold(route -> route.to() == 3 && route.key() == ApiKeys.WRITE_TXN_MARKERS, 1_500);
+            world.time().runFor(1_400);
+            world.links()
+                    .drop(
+                            route -> route.from() == 3
+                                    && route.key() == ApiKeys.FETCH
+                                    && route.port() == Route.BROKER_PORT,
+                            300);
+            world.time().runFor(300);
+            world.machine(3).kill();
+        }
+    },
+
     /** A follower catches up and is cut off again, while the proposal to add it to the ISR is under way. */
     LATE_ISR_EXPANSION {
         @Override

@@ -20,9 +20,9 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -261,7 +261,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                     if (request.body().isFromFollower()) {
                         // As in Kafka, only clients get the leader's address: followers know it from the metadata.
                         // The collection's clear() would double its capacity for each partition.
-response.setNodeEndpoints(new FetchResponseData.NodeEndpointCollection(0));
+                        response.setNodeEndpoints(new FetchResponseData.NodeEndpointCollection(0));
                     }
                 }
                 return data;
