@@ -70,8 +70,7 @@ final class EndTransactionRules {
             error = Errors.CONCURRENT_TRANSACTIONS;
         } else if (error == Errors.NONE && command.committed() && state instanceof TransactionState.Idle) {
             // Brokers may have added the partitions at a newer coordinator. Writing the same state again holds the
-            // fatal
-            // answer back until the replicas have confirmed this coordinator.
+            // fatal answer back until the replicas have confirmed this coordinator.
             return Decision.<TransactionEvent>builder()
                     .event(new TransactionEvent.StateEntered(command.transactionalId(), state))
                     .answer(command.callback(), EndTransaction.Result.of(Errors.INVALID_TXN_STATE))
