@@ -31,7 +31,8 @@ public final class Millrace {
             new ClusterStartCommand(),
             new ClusterStatusCommand(),
             new ClusterStopCommand(),
-            new ClusterRebalanceCommand());
+            new ClusterRebalanceCommand(),
+            new ClusterRemoveCommand());
     private final PrintWriter out;
     private final PrintWriter err;
 
@@ -96,7 +97,7 @@ public final class Millrace {
                 case CLUSTER -> {
                     if (!List.of(rest).contains("--help") && !List.of(rest).contains("-h")) {
                         throw new UsageException(
-                                "cluster lacks its command: expected start, status, stop or rebalance");
+                                "cluster lacks its command: expected start, status, stop, rebalance or remove");
                     }
                     help(CLUSTER);
                     yield 0;

@@ -33,8 +33,12 @@ public final class StatusQuery {
 
     public static Report run(String bootstrapServers) throws InterruptedException {
         try (var client = new ClusterClient(bootstrapServers, REQUEST_TIMEOUT_MS)) {
-            return new StatusQuery(client).view().status();
+            return status(client);
         }
+    }
+
+    static StatusReport status(ClusterClient client) throws InterruptedException {
+        return new StatusQuery(client).view().status();
     }
 
     private ClusterView view() throws InterruptedException {

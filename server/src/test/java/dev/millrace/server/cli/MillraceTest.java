@@ -57,7 +57,7 @@ class MillraceTest {
 
     @Test
     void refuses_wrong_arguments_of_the_cluster_commands() {
-        assertThat(refusal("cluster")).contains("expected start, status, stop or rebalance");
+        assertThat(refusal("cluster")).contains("expected start, status, stop, rebalance or remove");
         assertThat(refusal("cluster", "statu")).contains("did you mean cluster status?");
         assertThat(refusal("cluster", "start", "-n", "0")).contains("--nodes 0: expected a whole number from 1");
         assertThat(refusal("cluster", "stop", "2")).contains("one argument too many: 2");

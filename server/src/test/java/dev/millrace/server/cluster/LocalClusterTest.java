@@ -3,15 +3,12 @@ package dev.millrace.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,20 +20,8 @@ class LocalClusterTest {
     Path folder;
 
     private final List<String> progress = new ArrayList<>();
-    private final int port = new Random()
-            .ints(20_000, 30_000)
-            .filter(base -> IntStream.range(base, base + 4).allMatch(LocalClusterTest::isFree))
-            .findFirst()
-            .orElseThrow();
+    private final int port = FreePorts.firstOf(4);
     private String script = "echo 'WARNING Waiting to find the cluster'; echo 'millrace ready'; exec sleep 60";
-
-    private static boolean isFree(int port) {
-        try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException inUse) {
-            return false;
-        }
-    }
 
     private Path data() {
         return folder.resolve("my cluster");
