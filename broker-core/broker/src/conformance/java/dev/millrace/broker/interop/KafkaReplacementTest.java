@@ -1,15 +1,24 @@
 package dev.millrace.broker.interop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.millrace.broker.interop.MixedCluster.Product;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replaces one product by the other and back, node by node, while clients run. Needs {@code -Dkafka.libs=FOLDER}. */
 @Tag("chaos")
@@ -32,6 +41,31 @@ class KafkaReplacementTest {
     @Test
     void a_millrace_cluster_is_replaced_and_returns() throws Exception {
         replace(Product.MILLRACE, Product.KAFKA, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA, MILLRACE", "MILLRACE, KAFKA"})
+    void a_new_broker_of_the_other_product_joins_and_leads(Product founder, Product added) throws Exception {
+        try (var cluster = new MixedCluster(folder, false)) {
+            cluster.found(founder);
+            try (var clients = new SteadyClients(cluster.bootstrap)) {
+                clients.awaitProgress();
+                cluster.addBroker(added);
+                var target = Optional.of(new NewPartitionReassignment(List.of(MixedCluster.EXTRA_BROKER, 1, 2)));
+                cluster.admin
+                        .alterPartitionReassignments(Map.of(new TopicPartition(MixedCluster.TOPIC, 0), target))
+                        .all()
+                        .get();
+                await().atMost(MixedCluster.PATIENCE).until(() -> cluster.admin
+                        .listPartitionReassignments()
+                        .reassignments()
+                        .get()
+                        .isEmpty());
+                cluster.awaitInSync();
+                clients.awaitProgress();
+                assertThat(clients.verify()).isPositive();
+            }
+        }
     }
 
     private void replace(Product first, Product second, boolean staticVoters) throws Exception {

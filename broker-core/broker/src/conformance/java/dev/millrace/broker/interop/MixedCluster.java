@@ -26,6 +26,7 @@ import org.apache.kafka.common.Uuid;
 /** Three nodes in processes of their own. Each runs Apache Kafka or Millrace, on the same settings and the same directory. */
 final class MixedCluster implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
+    static final int EXTRA_BROKER = 9;
     static final String TOPIC = "orders";
     static final int PARTITIONS = 6;
     static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -53,16 +54,7 @@ final class MixedCluster implements AutoCloseable {
         String voters = each(id -> id + "@" + controllerAddress(id) + ":" + Uuid.randomUuid());
         Files.createDirectories(folder);
         for (int id : NODES) {
-            Files.write(settingsFile(id), settings(id));
-            if (product == Product.KAFKA) {
-                List<String> format = new ArrayList<>(List.of(
-                        "format", "-t", clusterId, "-c", settingsFile(id).toString()));
-                format.addAll(staticVoters ? List.of() : List.of("--initial-controllers", voters));
-                assertThat(launch(id, product, "kafka.tools.StorageTool", format)
-                                .waitFor())
-                        .isZero();
-            }
-            start(id, product);
+            startNew(id, product, clusterId, staticVoters ? List.of() : List.of("--initial-controllers", voters));
         }
         awaitInSync();
         admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 3)))
@@ -71,12 +63,31 @@ final class MixedCluster implements AutoCloseable {
         awaitInSync();
     }
 
+    /** Starts {@link #EXTRA_BROKER} on a new directory. */
+    void addBroker(Product product) throws Exception {
+        startNew(EXTRA_BROKER, product, admin.describeCluster().clusterId().get(), List.of());
+        awaitInSync();
+    }
+
+    private void startNew(int id, Product product, String clusterId, List<String> formatOptions) throws Exception {
+        Files.write(settingsFile(id), settings(id));
+        if (product == Product.KAFKA) {
+            List<String> format = new ArrayList<>(
+                    List.of("format", "-t", clusterId, "-c", settingsFile(id).toString()));
+            format.addAll(formatOptions);
+            assertThat(launch(id, product, "kafka.tools.StorageTool", format).waitFor())
+                    .isZero();
+        }
+        start(id, product);
+    }
+
     private List<String> settings(int id) {
+        boolean votes = NODES.contains(id);
         return List.of(
                 "node.id=" + id,
-                "process.roles=broker,controller",
+                votes ? "process.roles=broker,controller" : "process.roles=broker",
                 "log.dirs=" + folder.resolve("data-" + id),
-                "listeners=PLAINTEXT://" + brokerAddress(id) + ",CONTROLLER://" + controllerAddress(id),
+                "listeners=PLAINTEXT://" + brokerAddress(id) + (votes ? ",CONTROLLER://" + controllerAddress(id) : ""),
                 "controller.listener.names=CONTROLLER",
                 staticVoters
                         ? "controller.quorum.voters=" + each(voter -> voter + "@" + controllerAddress(voter))
@@ -137,7 +148,7 @@ final class MixedCluster implements AutoCloseable {
         return admin.describeMetadataQuorum().quorumInfo().get().leaderId();
     }
 
-    /** Waits until all nodes vote and are in every ISR, and each partition has its preferred leader. */
+    /** Waits until all nodes have joined, every ISR is complete, and each partition has its preferred leader. */
     void awaitInSync() {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
@@ -145,7 +156,7 @@ final class MixedCluster implements AutoCloseable {
                 .failFast("A node has ended: see its log in " + folder, () -> !processes.values().stream()
                         .allMatch(Process::isAlive))
                 .untilAsserted(() -> {
-                    assertThat(admin.describeCluster().nodes().get()).hasSameSizeAs(NODES);
+                    assertThat(admin.describeCluster().nodes().get()).hasSize(processes.size());
                     assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters())
                             .hasSameSizeAs(NODES);
                     admin.electLeaders(ElectionType.PREFERRED, null)
