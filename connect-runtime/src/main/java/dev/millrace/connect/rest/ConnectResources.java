@@ -20,6 +20,8 @@ public final class ConnectResources {
         resources.add(new ConnectorsResource(worker));
         resources.add(new ConnectorPluginsResource(worker));
         resources.add(new LoggersResource());
+        resources.addAll(DeployResources.of(worker));
+        resources.addAll(RecordResources.of(worker));
         resources.add(new ErrorMapper());
         resources.add(new JsonErrorMapper());
         return resources;

@@ -65,7 +65,7 @@ public final class ConnectWorker implements AutoCloseable {
         }
     }
 
-    private RunningWorker worker() {
+    RunningWorker worker() {
         RunningWorker worker = running;
         if (worker == null || closed) {
             throw new RequestRefusedException(503, closed ? "The worker is stopping." : "Worker is still starting up.");

@@ -49,6 +49,7 @@ final class RunningWorker implements ConnectorThread.Host, AutoCloseable {
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
     private final ConfigLeases leases;
+    private final Clients clients;
     private final Admin admin;
     private final String clusterId;
     private final WorkerStorage storage;
@@ -86,6 +87,7 @@ final class RunningWorker implements ConnectorThread.Host, AutoCloseable {
         this.plugins = new ConfiguredPlugins(config, registry);
         this.secrets = secrets;
         this.leases = new ConfigLeases(secrets, clock);
+        this.clients = clients;
         this.admin = admin;
         this.clusterId = clusterId;
         this.storage = storage;
@@ -196,6 +198,14 @@ final class RunningWorker implements ConnectorThread.Host, AutoCloseable {
 
     String clusterId() {
         return clusterId;
+    }
+
+    Clients clients() {
+        return clients;
+    }
+
+    Admin admin() {
+        return admin;
     }
 
     WorkerStorage storage() {

@@ -1,0 +1,13 @@
+package dev.millrace.connect.rest;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import java.util.List;
+
+/** The routes behind declarative deployment. */
+final class DeployResources {
+    private DeployResources() {}
+
+    static List<Object> of(ConnectWorker worker) {
+        return List.of();
+    }
+}

@@ -1,0 +1,12 @@
+package dev.millrace.server.cli;
+
+import java.util.List;
+
+/** The commands that show, test and replay records. */
+final class RecordCommands {
+    private RecordCommands() {}
+
+    static List<Command> all() {
+        return List.of();
+    }
+}
