@@ -60,6 +60,7 @@
     <java-websocket.version>1.6.0</java-websocket.version>
     <commons-rng.version>1.7</commons-rng.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <asm.version>9.9.1</asm.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The version that kafka-raft brings. -->
     <pcollections.version>4.0.2</pcollections.version>
@@ -314,6 +315,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-text</artifactId>
         <version>${commons-text.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

@@ -19,6 +19,7 @@ public final class TaskCounters {
     private final AtomicLong retried = new AtomicLong();
     private final AtomicLong deadLettered = new AtomicLong();
     private final AtomicLong uncommitted = new AtomicLong();
+    private volatile long lag = -1;
     private volatile boolean idle;
     private volatile BooleanSupplier caughtUp = () -> true;
     private volatile @Nullable String lastError;
@@ -50,6 +51,10 @@ public final class TaskCounters {
 
     void uncommitted(long records) {
         uncommitted.set(records);
+    }
+
+    void lag(long records) {
+        lag = records;
     }
 
     void idle(boolean nothingToDo) {
@@ -92,6 +97,11 @@ public final class TaskCounters {
     /** Incoming records whose offset is not committed. */
     public long uncommitted() {
         return uncommitted.get();
+    }
+
+    /** Records in a sink's partitions that the connector has not accepted yet; -1 if unknown, and in a source. */
+    public long lag() {
+        return lag;
     }
 
     /** Whether the last poll returned nothing and all records are committed. */

@@ -49,6 +49,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final TaskClock clock;
     private final PausedPartitions pauses;
     private final SinkOffsets offsets;
+    private final SinkLag lag;
     private final SinkContext context;
 
     private final List<SinkRecord> batch = new ArrayList<>();
@@ -74,6 +75,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.offsets = new SinkOffsets(settings.id(), consumer);
+        this.lag = new SinkLag(consumer, settings.counters());
         this.context = new SinkContext(
                 settings.config(),
                 consumer,
@@ -130,6 +132,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             deliver();
         }
         boolean anythingCame = poll(nowMs);
+        lag.update(nowMs, batch.size());
         boolean settled = !anythingCame && redeliverAtMs == 0 && !offsets.areUnderWay();
         if (settled && nowMs >= lastCommitMs + POLL_MS_MAX && offsets.areBehind()) {
             // There is time to commit now, and an early commit leaves less to deliver again after a crash.

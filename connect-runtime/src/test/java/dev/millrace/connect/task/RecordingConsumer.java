@@ -1,5 +1,7 @@
 package dev.millrace.connect.task;
 
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -17,6 +19,12 @@ final class RecordingConsumer extends MockConsumer<byte[], byte[]> {
 
     RecordingConsumer() {
         super("earliest");
+    }
+
+    /** Returns nothing, like a real consumer that may not wait. */
+    @Override
+    public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return Map.of();
     }
 
     @Override

@@ -116,6 +116,19 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void counts_unread_and_undelivered_records_as_lag() {
+            start();
+            consumer.updateEndOffsets(Map.of(LINES_0, 10L));
+            arrive("1", "2");
+            step();
+            arrive("3");
+            failing(new RetriableException("busy"));
+            stepAfter(500);
+
+            assertThat(counters.lag()).isEqualTo(8);
+        }
+
+        @Test
         void calls_put_with_nothing_too() {
             start();
             step();
