@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,10 @@ public final class PipelineFile {
     private final Map<String, @Nullable String> variables;
     private final ObjectNode tree;
     private final String name;
+    private final Map<List<String>, Integer> lines;
 
-    private PipelineFile(Path file, List<Path> layoutDirectories, ObjectNode tree) {
+    private PipelineFile(Path file, List<Path> layoutDirectories, ObjectNode tree, Map<List<String>, Integer> lines) {
+        this.lines = lines;
         this.file = file;
         this.directory =
                 Objects.requireNonNullElse(file.toAbsolutePath().normalize().getParent(), Path.of("/"));
@@ -63,10 +66,11 @@ public final class PipelineFile {
             throw new PipelineException(
                     "no pipeline at " + path + ": expected a YAML file, or a folder with a " + NAME);
         }
-        if (!(YamlFile.read(file, PipelineFile::holdsSettings) instanceof ObjectNode tree)) {
+        Map<List<String>, Integer> lines = new HashMap<>();
+        if (!(YamlFile.read(file, PipelineFile::holdsSettings, lines) instanceof ObjectNode tree)) {
             throw new PipelineException(file + ": empty: a pipeline has at least one of topics:, connectors:, jobs:");
         }
-        return new PipelineFile(file, layoutDirectories, tree);
+        return new PipelineFile(file, layoutDirectories, tree, lines);
     }
 
     private static boolean holdsSettings(List<String> path) {
@@ -75,6 +79,24 @@ public final class PipelineFile {
             case 3 -> SETTINGS_OF.contains(path.get(0) + " " + path.get(2));
             default -> false;
         };
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /** Returns a copy of the file's tree. Values are text or null, and variables are not filled in. */
+    public ObjectNode tree() {
+        return tree.deepCopy();
+    }
+
+    /** Returns the line of a path of keys and list indexes, or that of its nearest parent in the file. */
+    public int line(List<String> path) {
+        Integer line = lines.get(path);
+        if (line != null) {
+            return line;
+        }
+        return path.isEmpty() ? 1 : line(path.subList(0, path.size() - 1));
     }
 
     /** Returns the name in the file, or that of its folder. */
@@ -131,6 +153,7 @@ public final class PipelineFile {
         Map<String, String> values = values(settings, given);
         ObjectNode filled = tree.deepCopy();
         filled.remove("variables");
+        filled.remove("tests");
         fill(filled, values);
         PipelineKeys bound = PipelineKeys.in(file, filled);
 

@@ -3,6 +3,7 @@ package dev.millrace.connect.pipeline;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,7 +24,8 @@ record PipelineKeys(
         @Nullable Map<String, Map<String, String>> connectors,
         @Nullable Map<String, Job> jobs,
         @Nullable Errors errors,
-        @Nullable List<View> show) {
+        @Nullable List<View> show,
+        @Nullable JsonNode tests) {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 

@@ -4,13 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -38,7 +37,10 @@ final class YamlFile {
     private final Path file;
     private final Predicate<List<String>> holdsSettings;
 
-    private YamlFile(Path file, Predicate<List<String>> holdsSettings) {
+    private final Map<List<String>, Integer> lines;
+
+    private YamlFile(Path file, Predicate<List<String>> holdsSettings, Map<List<String>, Integer> lines) {
+        this.lines = lines;
         this.file = file;
         this.holdsSettings = holdsSettings;
     }
@@ -51,21 +53,22 @@ final class YamlFile {
      * @throws PipelineException naming the file, the line and the cause
      */
     static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings) {
+        return read(file, holdsSettings, new HashMap<>());
+    }
+
+    /** Reads the tree, and adds the line of each path of keys and list indexes to a map. */
+    static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings, Map<List<String>, Integer> lines) {
         try {
             var options = new LoaderOptions();
             options.setNestingDepthLimit(DEPTH_MAX);
-            Node root = new Yaml(options).compose(new StringReader(Files.readString(file)));
-            return root == null ? null : new YamlFile(file, holdsSettings).value(root, List.of());
+            Node root = new Yaml(options).compose(new StringReader(TextFile.read(file)));
+            return root == null ? null : new YamlFile(file, holdsSettings, lines).value(root, List.of());
         } catch (MarkedYAMLException e) {
             String context = e.getContext() == null ? "" : e.getContext() + ": ";
             throw new PipelineException(at(file, e.getProblemMark()) + ": not YAML: " + context + e.getProblem(), e);
         } catch (YAMLException e) {
             throw new PipelineException(
                     file + ": not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
-        } catch (CharacterCodingException e) {
-            throw new PipelineException(file + ": not UTF-8: save the file with that encoding", e);
-        } catch (IOException e) {
-            throw new PipelineException(file + ": can't be read: " + e.getMessage(), e);
         }
     }
 
@@ -78,7 +81,11 @@ final class YamlFile {
         }
         if (node instanceof SequenceNode sequence) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
-            sequence.getValue().forEach(element -> list.add(value(element, with(path, "[]"))));
+            for (Node element : sequence.getValue()) {
+                List<String> place = with(path, Integer.toString(list.size()));
+                lines.put(place, element.getStartMark().getLine() + 1);
+                list.add(value(element, place));
+            }
             return list;
         }
         var scalar = (ScalarNode) node;
@@ -96,6 +103,7 @@ final class YamlFile {
                 throw new PipelineException(
                         at(file, key.getStartMark()) + ": the key '" + key.getValue() + "' is there twice: remove one");
             }
+            lines.put(with(path, key.getValue()), key.getStartMark().getLine() + 1);
             boolean isSetting = holdsSettings.test(path) && entry.getValueNode() instanceof ScalarNode;
             map.set(
                     key.getValue(),

@@ -8,6 +8,6 @@ final class DeployResources {
     private DeployResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of();
+        return List.of(new DeployResource());
     }
 }

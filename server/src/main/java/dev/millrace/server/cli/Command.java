@@ -26,6 +26,11 @@ interface Command {
      */
     int execute(Invocation invocation) throws Exception;
 
+    /** Returns an option without a value. */
+    static Option flag(String name, String description) {
+        return Option.builder().longOpt(name).desc(description).get();
+    }
+
     /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */
     static Option valued(String name, String value, String description) {
         return Option.builder()

@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import dev.millrace.connect.pipeline.PipelineException;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
+import dev.millrace.server.client.RestException;
 import java.io.PrintWriter;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -30,6 +31,7 @@ final class ErrorLine {
 
     private static boolean isUsersToMend(Throwable exception) {
         return exception instanceof UserError
+                || exception instanceof RestException
                 || exception instanceof PipelineException
                 || exception instanceof ConnectException
                 || exception instanceof KafkaException;

@@ -1,5 +1,6 @@
 package dev.millrace.server.cli;
 
+import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,6 +94,24 @@ final class Invocation {
             assigned.put(value.substring(0, equals), value.substring(equals + 1));
         }
         return assigned;
+    }
+
+    /** Prints a line of progress on standard error. */
+    void progress(String text) {
+        err.println(TerminalText.line(text));
+        err.flush();
+    }
+
+    /** Returns all arguments after the options. */
+    List<String> arguments() {
+        return List.copyOf(line.getArgList());
+    }
+
+    /** Returns the only argument, which help shows under this name. */
+    String requiredArgument(String name) throws UsageException {
+        return argument()
+                .filter(given -> !given.isEmpty())
+                .orElseThrow(() -> new UsageException("no " + name + " given"));
     }
 
     /** Returns the argument after the options, if there is one. */

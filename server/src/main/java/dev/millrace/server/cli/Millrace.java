@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.AlreadySelectedException;
 import org.apache.commons.cli.CommandLine;
@@ -23,16 +24,19 @@ public final class Millrace {
 
     private static final String VERSION = "millrace 0.1.0";
     private static final String WARM_UP = "warm-up";
-    private static final String CLUSTER = "cluster";
 
-    private final List<Command> commands = List.of(
-            new ServerCommand(),
-            new RunCommand(),
-            new ClusterStartCommand(),
-            new ClusterStatusCommand(),
-            new ClusterStopCommand(),
-            new ClusterRebalanceCommand(),
-            new ClusterRemoveCommand());
+    private final List<Command> commands = Stream.of(
+                    List.<Command>of(
+                            new ServerCommand(),
+                            new RunCommand(),
+                            new ClusterStartCommand(),
+                            new ClusterStatusCommand(),
+                            new ClusterStopCommand(),
+                            new ClusterRebalanceCommand(),
+                            new ClusterRemoveCommand()),
+                    RecordCommands.all())
+            .flatMap(List::stream)
+            .toList();
     private final PrintWriter out;
     private final PrintWriter err;
 
@@ -66,12 +70,12 @@ public final class Millrace {
     }
 
     /** Makes one argument of a command's name that has two words. */
-    private static String[] joinName(String... arguments) {
-        if (arguments.length < 2 || !arguments[0].equals(CLUSTER) || arguments[1].startsWith("-")) {
+    private String[] joinName(String... arguments) {
+        if (arguments.length < 2 || group(arguments[0]).isEmpty() || arguments[1].startsWith("-")) {
             return arguments;
         }
         String[] joined = Arrays.copyOfRange(arguments, 1, arguments.length);
-        joined[0] = CLUSTER + " " + arguments[1];
+        joined[0] = arguments[0] + " " + arguments[1];
         return joined;
     }
 
@@ -94,16 +98,11 @@ public final class Millrace {
                     help(joinName(rest));
                     yield 0;
                 }
-                case CLUSTER -> {
-                    if (!List.of(rest).contains("--help") && !List.of(rest).contains("-h")) {
-                        throw new UsageException(
-                                "cluster lacks its command: expected start, status, stop, rebalance or remove");
-                    }
-                    help(CLUSTER);
-                    yield 0;
-                }
                 case WARM_UP -> execute(new WarmUpCommand(), rest);
                 default -> {
+                    if (!group(first).isEmpty()) {
+                        yield helpForGroup(first, List.of(rest));
+                    }
                     Command command = command(first);
                     asked = "millrace " + first;
                     yield execute(command, rest);
@@ -130,14 +129,30 @@ public final class Millrace {
         return command.execute(new Invocation(line, out, err));
     }
 
+    /** Returns the commands whose name has two words and starts with this one. */
+    private List<Command> group(String word) {
+        return commands.stream()
+                .filter(command -> command.name().startsWith(word + " "))
+                .toList();
+    }
+
+    private int helpForGroup(String word, List<String> arguments) throws UsageException {
+        if (!arguments.contains("--help") && !arguments.contains("-h")) {
+            String names = group(word).stream()
+                    .map(command -> command.name().substring(word.length() + 1))
+                    .collect(Collectors.joining(", "));
+            throw new UsageException(
+                    word + " lacks its command: expected " + names.replaceFirst(", ([^,]*)$", " or $1"));
+        }
+        help(word);
+        return 0;
+    }
+
     private void help(String... names) throws UsageException {
         if (names.length == 0) {
             new Help(out).printOverview(commands);
-        } else if (names[0].equals(CLUSTER)) {
-            new Help(out)
-                    .printOverview(commands.stream()
-                            .filter(ClusterCommand.class::isInstance)
-                            .toList());
+        } else if (!group(names[0]).isEmpty()) {
+            new Help(out).printOverview(group(names[0]));
         } else {
             new Help(out).print(command(names[0]));
         }
@@ -149,7 +164,9 @@ public final class Millrace {
                 return command;
             }
         }
-        List<String> names = Stream.concat(commands.stream().map(Command::name), Stream.of(CLUSTER))
+        List<String> names = commands.stream()
+                .map(Command::name)
+                .flatMap(known -> Stream.of(known, known.split(" ", 2)[0]))
                 .toList();
         throw new UsageException((name.startsWith("-") ? "no option " : "no command ") + name + meant("", name, names));
     }

@@ -1,0 +1,37 @@
+package dev.millrace.connect.pipeline;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The contents of a connector file, a folder of them, or a pipeline.
+ *
+ * @param name the pipeline's name, or that of the folder with the files
+ * @param whole false for a single connector file, which may be a part of its folder's deployment
+ * @param jobs the names of the pipeline's streams jobs
+ * @param skipped the subfolders and YAML files in a folder of connector files
+ * @param errors one line for each connector file that can't be used
+ */
+public record Declaration(
+        String name,
+        boolean whole,
+        List<DeclaredConnector> connectors,
+        Map<String, Pipeline.Topic> topics,
+        List<String> jobs,
+        List<Path> skipped,
+        List<String> errors) {
+
+    /**
+     * Returns this declaration.
+     *
+     * @throws PipelineException with the first error
+     */
+    public Declaration requireNoErrors() {
+        if (!errors.isEmpty()) {
+            throw new PipelineException(errors.get(0)
+                    + (errors.size() == 1 ? "" : " (millrace lint lists " + (errors.size() - 1) + " more)"));
+        }
+        return this;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.millrace.server.cli;
+
+import dev.millrace.connect.pipeline.Declaration;
+import dev.millrace.connect.pipeline.DeclarationReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.cli.Option;
+
+/** The argument {@code PATH} with the option {@code --set}: a connector file, a folder of them, or a pipeline. */
+final class DeclarationArgument {
+    static final String HELP = " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
+
+    private DeclarationArgument() {}
+
+    static Option setOption() {
+        return Command.valued(
+                "set", "VARIABLE=VALUE", "The value of one of the pipeline's variables. May be given several times.");
+    }
+
+    static Path path(Invocation invocation) throws UsageException {
+        return Path.of(invocation.requiredArgument("PATH"));
+    }
+
+    /** Returns a reader with the variables of {@code --set} and further ones, such as {@code data.dir}. */
+    static DeclarationReader reader(Invocation invocation, Map<String, String> given) throws UsageException {
+        Path layouts = Path.of(System.getProperty("millrace.home", "."), "config", "layouts");
+        return new DeclarationReader(List.of(layouts), invocation.assignments("set"), given);
+    }
+
+    /** Reads the argument, and fails on the first file with an error. */
+    static Declaration read(Invocation invocation, Map<String, String> given) throws UsageException {
+        return reader(invocation, given).read(path(invocation)).requireNoErrors();
+    }
+}
