@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * their worker. The archives are not on the class path, and are opened when a plugin needs them. The worker itself must
  * never use them. Any thread.
  */
-final class KafkaRuntime extends URLClassLoader {
+final class KafkaRuntime extends ExitGuardClassLoader {
 
     /** The system property with the folder of the archives. */
     static final String FOLDER = "millrace.kafka.runtime";
@@ -26,7 +25,7 @@ final class KafkaRuntime extends URLClassLoader {
     }
 
     private KafkaRuntime(List<URL> archives, ClassLoader worker) {
-        super("kafka-connect-runtime", archives.toArray(URL[]::new), worker);
+        super("kafka-connect-runtime", archives, worker);
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.millrace.connect.plugin;
 
 import java.io.IOException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Loads the classes of a plugin location: its own first, except those that {@link SharedClasses} shares. Kafka's classes that
  * the worker lacks come from {@link KafkaRuntime}.
  */
-final class PluginClassLoader extends URLClassLoader {
+final class PluginClassLoader extends ExitGuardClassLoader {
 
     static {
         registerAsParallelCapable();
@@ -24,7 +23,7 @@ final class PluginClassLoader extends URLClassLoader {
     private final KafkaRuntime kafkaRuntime;
 
     PluginClassLoader(Path location, List<URL> urls, ClassLoader parent, KafkaRuntime kafkaRuntime) {
-        super(location.toString(), urls.toArray(URL[]::new), parent);
+        super(location.toString(), urls, parent);
         this.location = location;
         this.kafkaRuntime = kafkaRuntime;
     }
