@@ -2,6 +2,7 @@ package dev.millrace.connect.rest;
 
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorInfo;
@@ -71,7 +72,7 @@ public final class ConnectorsResource {
     private Map<String, Object> expand(String connector, List<String> expand) {
         Map<String, Object> parts = new LinkedHashMap<>();
         if (expand.contains("info")) {
-            parts.put("info", worker.connector(connector));
+            parts.put("info", get(connector));
         }
         if (expand.contains("status")) {
             parts.put("status", worker.status(connector));
@@ -86,7 +87,7 @@ public final class ConnectorsResource {
         }
         String name = request.name() == null ? "" : request.name().trim();
         ConnectorInfo created = worker.create(name, request.config(), request.target());
-        return Response.created(location(name)).entity(created).build();
+        return Response.created(location(name)).entity(shown(created)).build();
     }
 
     private static URI location(String name) {
@@ -96,7 +97,11 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}")
     public ConnectorInfo get(@PathParam("connector") String connector) {
-        return worker.connector(connector);
+        return shown(worker.connector(connector));
+    }
+
+    private ConnectorInfo shown(ConnectorInfo info) {
+        return new ConnectorInfo(info.name(), ConfigSecrets.of(worker).shown(info.config()), info.tasks(), info.type());
     }
 
     @DELETE
@@ -108,7 +113,7 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}/config")
     public Map<String, String> config(@PathParam("connector") String connector) {
-        return worker.config(connector);
+        return ConfigSecrets.of(worker).shown(worker.config(connector));
     }
 
     @PUT
@@ -116,7 +121,7 @@ public final class ConnectorsResource {
     public Response put(@PathParam("connector") String connector, @Nullable Map<String, String> config) {
         ConnectWorker.Put put = worker.put(connector, required(config));
         return (put.created() ? Response.created(location(connector)) : Response.ok())
-                .entity(put.connector())
+                .entity(shown(put.connector()))
                 .build();
     }
 
@@ -127,7 +132,7 @@ public final class ConnectorsResource {
         if (changes == null) {
             throw RequestRefusedException.badRequest("The body must be a JSON object of settings; null removes one");
         }
-        return worker.patch(connector, changes);
+        return shown(worker.patch(connector, changes));
     }
 
     private static Map<String, String> required(@Nullable Map<String, String> config) {
@@ -146,7 +151,10 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}/tasks")
     public List<TaskInfo> tasks(@PathParam("connector") String connector) {
-        return worker.tasks(connector);
+        Map<String, String> config = worker.config(connector);
+        return worker.tasks(connector).stream()
+                .map(task -> new TaskInfo(task.id(), ConfigSecrets.of(worker).shown(task.config(), config)))
+                .toList();
     }
 
     @GET

@@ -3,6 +3,7 @@ package dev.millrace.connect.rest;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.millrace.connect.plugin.PluginNotFoundException;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.RequestRefusedException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
@@ -35,9 +36,10 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
         if (status >= Response.Status.INTERNAL_SERVER_ERROR.getStatusCode() && !explained) {
             LOG.error("Request failed", error);
         }
+        String message = message(error);
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
-                .entity(new Body(status, message(error)))
+                .entity(new Body(status, message == null ? null : KnownSecrets.OF_PROCESS.hide(message)))
                 .build();
     }
 

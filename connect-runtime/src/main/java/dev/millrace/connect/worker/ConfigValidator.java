@@ -1,7 +1,6 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
@@ -12,6 +11,7 @@ import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
 import dev.millrace.connect.worker.answer.ConfigValidation.Value;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Validates a connector's config: against the definitions of the runtime and the plugin, with the plugin's own checks, and
- * against the abilities of the worker. Runs plugin code on the caller's thread, with the plugin's class loader.
+ * against the abilities of the worker. Plugin code runs under the limits of {@link PluginCalls}.
  */
 final class ConfigValidator {
 
@@ -54,6 +53,7 @@ final class ConfigValidator {
     private final ConfiguredPlugins configured;
     private final Secrets secrets;
     private final Clients clients;
+    private final PluginCalls calls;
 
     ConfigValidator(
             WorkerConfig worker, Plugins plugins, ConfiguredPlugins configured, Secrets secrets, Clients clients) {
@@ -62,6 +62,7 @@ final class ConfigValidator {
         this.configured = configured;
         this.secrets = secrets;
         this.clients = clients;
+        this.calls = new PluginCalls(worker);
     }
 
     /**
@@ -72,7 +73,15 @@ final class ConfigValidator {
      * @throws ConnectException when the plugin can't be created
      */
     ConfigValidation validate(Map<String, String> raw) {
-        Map<String, String> config = resolve(raw);
+        return validate(raw, resolve(raw), true);
+    }
+
+    /** Validates a config against the definitions only: without providers, and without checks that may open connections. */
+    ConfigValidation validateDefinitions(Map<String, String> raw) {
+        return validate(raw, raw, false);
+    }
+
+    private ConfigValidation validate(Map<String, String> raw, Map<String, String> config, boolean pluginChecks) {
         if (config.get(ConnectorDefinition.CONNECTOR_CLASS) == null) {
             throw RequestRefusedException.badRequest(
                     "The connector config has no connector.class: name the plugin to run");
@@ -83,13 +92,16 @@ final class ConfigValidator {
         } catch (PluginNotFoundException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
         }
-        try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
-            return validate(plugin, config);
+        try {
+            ConfigValidation result =
+                    calls.call(plugin, "validate", config, () -> validate(plugin, config, pluginChecks));
+            return ValidationSecrets.remove(result, secrets.configs().shown(raw), config, secrets::hide);
         } catch (ConnectException e) {
             throw e;
-        } catch (RuntimeException | LinkageError e) { // Plugins may throw anything, and may lack classes.
+        } catch (RuntimeException e) { // Plugins may throw anything.
             var refused = new RequestRefusedException(
-                    500, "Plugin " + plugin.className() + " fails to validate its config: " + e);
+                    500,
+                    "Plugin " + plugin.className() + " fails to validate its config: " + secrets.hide(e.toString()));
             refused.initCause(e);
             throw refused;
         }
@@ -97,13 +109,13 @@ final class ConfigValidator {
 
     private Map<String, String> resolve(Map<String, String> raw) {
         try {
-            return secrets.resolve(raw);
+            return secrets.resolveToValidate(raw);
         } catch (ConnectException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
         }
     }
 
-    private ConfigValidation validate(Plugin plugin, Map<String, String> config) {
+    private ConfigValidation validate(Plugin plugin, Map<String, String> config, boolean pluginChecks) {
         Connector connector = plugin.newInstance(Connector.class);
         ConfigDef common = ConnectorDefinition.of(plugin, plugins, worker, config);
         ConfigDef own = connector.config();
@@ -112,7 +124,7 @@ final class ConfigValidator {
                     plugin.className() + ".config() must return a ConfigDef that is not null.");
         }
         Map<String, ConfigValue> values = new LinkedHashMap<>(common.validateAll(config));
-        Config judged = connector.validate(config);
+        Config judged = pluginChecks ? connector.validate(new HashMap<>(config)) : new Config(own.validate(config));
         if (judged == null) {
             throw RequestRefusedException.badRequest(
                     plugin.className() + ".validate() must return a Config that is not null.");
@@ -120,7 +132,9 @@ final class ConfigValidator {
         judged.configValues().forEach(value -> merge(values, value));
         checkPlugins(config, values);
         if (connector instanceof SourceConnector source) {
-            checkExactlyOnce(source, config, values);
+            if (pluginChecks) {
+                checkExactlyOnce(source, config, values);
+            }
         } else {
             checkTopics(config, values);
         }
@@ -133,7 +147,7 @@ final class ConfigValidator {
         keys.putAll(own.configKeys());
         Set<String> groups = new LinkedHashSet<>(common.groups());
         groups.addAll(own.groups());
-        List<Setting> settings = settings(keys, values, secrets::hide);
+        List<Setting> settings = settings(keys, values);
         List<Setting> converters = new ArrayList<>(converterSettings("key", PluginType.CONVERTER, config));
         converters.addAll(converterSettings("value", PluginType.CONVERTER, config));
         converters.addAll(converterSettings("header", PluginType.HEADER_CONVERTER, config));
@@ -172,7 +186,7 @@ final class ConfigValidator {
                 .map(Setting::value)
                 .filter(judged -> judged.name().equals(name))
                 .findFirst()
-                .orElseGet(() -> new Value(name, text == null ? null : secrets.hide(text), List.of(), List.of(), true));
+                .orElseGet(() -> new Value(name, text, List.of(), List.of(), true));
         settings.removeIf(setting -> setting.value().name().equals(name));
         settings.add(new Setting(
                 new Definition(
@@ -232,13 +246,7 @@ final class ConfigValidator {
     }
 
     private void checkExactlyOnce(SourceConnector source, Map<String, String> config, Map<String, ConfigValue> values) {
-        if (config.get("offsets.storage.topic") != null) {
-            error(
-                    values,
-                    "offsets.storage.topic",
-                    "offsets.storage.topic is not supported: leave it out, offsets are kept in the worker's "
-                            + worker.offsetTopic().name());
-        }
+
         boolean enabled = worker.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED;
         if (is(config, ConnectorDefinition.EXACTLY_ONCE, "required")) {
             if (!enabled) {
@@ -319,7 +327,7 @@ final class ConfigValidator {
             ConfigDef definition = PluginDefinition.of(plugins.find(type, name, setting));
             Map<String, String> given = ConnectorDefinition.withPrefix(prefix, config);
             given.put(ConverterConfig.TYPE_CONFIG, part);
-            return settings(definition.configKeys(), definition.validateAll(given), secrets::hide).stream()
+            return settings(definition.configKeys(), definition.validateAll(given)).stream()
                     .map(judged -> prefixed(prefix, judged))
                     .toList();
         } catch (ConnectException e) {
@@ -357,7 +365,7 @@ final class ConfigValidator {
         }
         Map<String, ConfigKey> keys = new LinkedHashMap<>(definition.configKeys());
         keys.keySet().retainAll(given.keySet());
-        return settings(keys, values, secrets::hide).stream()
+        return settings(keys, values).stream()
                 .map(setting -> prefixed(prefix, setting))
                 .toList();
     }
@@ -375,24 +383,26 @@ final class ConfigValidator {
                         value.visible()));
     }
 
-    private static List<Setting> settings(
-            Map<String, ConfigKey> keys, Map<String, ConfigValue> values, UnaryOperator<String> hideSecrets) {
+    private static List<Setting> settings(Map<String, ConfigKey> keys, Map<String, ConfigValue> values) {
         List<Setting> settings = new ArrayList<>();
         values.forEach((name, value) -> {
             if (!keys.containsKey(name)) {
-                settings.add(new Setting(null, value(value, null, hideSecrets)));
+                settings.add(new Setting(null, value(value, null)));
             }
         });
         keys.forEach((name, key) -> {
             ConfigValue value = values.get(name);
-            settings.add(new Setting(
-                    definition(key), value(value == null ? new ConfigValue(name) : value, key.type, hideSecrets)));
+            settings.add(new Setting(definition(key), value(value == null ? new ConfigValue(name) : value, key.type)));
         });
         return settings;
     }
 
     /** Returns the plugin's definitions, then the runtime's. */
     List<Definition> definitions(Plugin plugin) {
+        return calls.call(plugin, "config", Map.of(), () -> readDefinitions(plugin));
+    }
+
+    private List<Definition> readDefinitions(Plugin plugin) {
         Map<String, ConfigKey> keys =
                 new LinkedHashMap<>(PluginDefinition.of(plugin).configKeys());
         if (PluginType.CONNECTORS.contains(plugin.type())) {
@@ -418,16 +428,16 @@ final class ConfigValidator {
                 key.orderInGroup);
     }
 
-    private static Value value(ConfigValue value, ConfigDef.@Nullable Type type, UnaryOperator<String> hideSecrets) {
+    private static Value value(ConfigValue value, ConfigDef.@Nullable Type type) {
         String text = text(value.value(), type);
         List<String> recommended = value.recommendedValues().stream()
                 .map(choice -> String.valueOf(text(choice, elementOf(type))))
                 .toList();
         return new Value(
                 value.name(),
-                text == null ? null : hideSecrets.apply(text),
+                text,
                 recommended,
-                value.errorMessages().stream().map(hideSecrets).toList(),
+                value.errorMessages().stream().map(String::valueOf).toList(),
                 value.visible());
     }
 

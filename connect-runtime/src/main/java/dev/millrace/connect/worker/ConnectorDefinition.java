@@ -286,7 +286,7 @@ final class ConnectorDefinition {
                         Importance.LOW,
                         Width.LONG,
                         "Offsets topic",
-                        "A separate topic for this connector's offsets.");
+                        "A separate topic for this connector's offsets. Default: the worker's offset.storage.topic.");
         boolean used = config.keySet().stream().anyMatch(key -> key.startsWith("topic.creation.default."));
         if (used || !list(config.get(CREATION_GROUPS)).isEmpty()) {
             addCreationGroup(definition, creation, "default", true);

@@ -1,19 +1,25 @@
 package dev.millrace.connect.worker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.secret.CopiedSecrets;
+import dev.millrace.connect.secret.EncryptedValues;
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.secret.LiteralSecrets;
+import dev.millrace.connect.secret.ProvidedValues;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.ConfigTransformer;
-import org.apache.kafka.common.config.ConfigTransformerResult;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -33,21 +39,33 @@ final class Secrets implements AutoCloseable {
             "env", "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
             "dir", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
 
-    /** Shorter values are not hidden, because they also occur by chance. */
-    private static final int HIDDEN_LENGTH_MIN = 4;
-
     private final List<ConfigProvider> providers;
-    private final ConfigTransformer transformer;
-    private final Set<String> values = ConcurrentHashMap.newKeySet();
+    private final ProvidedValues provided;
+    private final ConfigSecrets configs;
+    private final KnownSecrets known = new KnownSecrets();
 
     Secrets(WorkerConfig config, Plugins plugins) {
-        this(providers(config, plugins));
+        RequestSettings settings = RequestSettings.of(config);
+        Map<String, ConfigProvider> byName = providers(config, plugins);
+        byName.put(EncryptedValues.NAME, settings.encrypted());
+        providers = List.copyOf(byName.values());
+        provided = new ProvidedValues(byName);
+        configs = new ConfigSecrets(
+                new PasswordSettings(plugins, new PluginCalls(config))::of, settings.encrypted(), settings.masking());
+        Map<String, String> own = new HashMap<>();
+        config.withPrefix("").forEach((setting, value) -> own.put(setting, String.valueOf(value)));
+        remember(KnownSecrets.Use.RUNNING, new LiteralSecrets(Set.of(EncryptedValues.KEYS)).in(own));
     }
 
-    /** Creates the resolver for configured providers. */
+    /** Creates the resolver for configured providers, without plugins and keys. */
     Secrets(Map<String, ConfigProvider> byName) {
         providers = List.copyOf(byName.values());
-        transformer = new ConfigTransformer(byName);
+        provided = new ProvidedValues(byName);
+        configs = new ConfigSecrets(config -> Optional.of(Set.of()), new EncryptedValues(""), true);
+    }
+
+    ConfigSecrets configs() {
+        return configs;
     }
 
     private static Map<String, ConfigProvider> providers(WorkerConfig config, Plugins plugins) {
@@ -82,44 +100,45 @@ final class Secrets implements AutoCloseable {
      * @param expiry receives the shortest validity of a value; not called if none expires
      */
     Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
-        if (providers.isEmpty()) {
-            return config;
-        }
+        return resolve(KnownSecrets.Use.RUNNING, config, expiry);
+    }
+
+    private Map<String, String> resolve(KnownSecrets.Use use, Map<String, String> config, LongConsumer expiry) {
         Map<String, String> resolved;
         try {
-            ConfigTransformerResult result = transformer.transform(config);
-            resolved = result.data();
-            result.ttls().values().stream().mapToLong(Long::longValue).min().ifPresent(expiry);
+            resolved = provided.resolve(config, expiry);
         } catch (RuntimeException e) {
             throw new ConnectException("A reference to a config provider cannot be resolved: " + e.getMessage(), e);
         }
-        resolved.forEach((key, value) -> {
-            if (value != null && value.length() >= HIDDEN_LENGTH_MIN && !Objects.equals(value, config.get(key))) {
-                values.add(value);
-            }
-        });
+        Set<String> values = new HashSet<>(configs.literals(config).in(resolved));
+        values.addAll(provided.referencesByValue(config, resolved).keySet());
+        remember(use, values);
         return resolved;
     }
 
-    /** Returns a task's config with references in place of the values that the connector has copied. */
-    Map<String, String> restore(Map<String, String> taskConfig, Map<String, String> raw, Map<String, String> resolved) {
-        Map<String, String> restored = new LinkedHashMap<>(taskConfig);
-        raw.forEach((key, value) -> {
-            String secret = resolved.get(key);
-            if (!Objects.equals(value, secret) && Objects.equals(secret, taskConfig.get(key))) {
-                restored.put(key, value);
-            }
-        });
-        return restored;
+    /** Resolves a config that may never run. */
+    Map<String, String> resolveToValidate(Map<String, String> config) {
+        return resolve(KnownSecrets.Use.VALIDATION, config, ttlMs -> {});
     }
 
-    /** Returns the text without any value that a provider has returned. */
+    private void remember(KnownSecrets.Use use, Set<String> values) {
+        // Plugins often put a password into a URL, and log that.
+        List<String> forms = values.stream()
+                .flatMap(value -> Stream.of(value, URLEncoder.encode(value, UTF_8)))
+                .toList();
+        known.add(use, forms);
+        KnownSecrets.OF_PROCESS.add(use, forms);
+    }
+
+    /** Returns a task's config for the config topic: with references in place of the values that the connector has copied. */
+    Map<String, String> restore(Map<String, String> taskConfig, Map<String, String> raw, Map<String, String> resolved) {
+        Map<String, String> references = provided.referencesByValue(raw, resolved);
+        return configs.toStore(CopiedSecrets.replace(taskConfig, resolved, raw, references), raw);
+    }
+
+    /** Returns the text without the values of providers and the literal secrets of resolved configs. */
     String hide(String text) {
-        String hidden = text;
-        for (String value : values) {
-            hidden = hidden.replace(value, "[hidden]");
-        }
-        return hidden;
+        return known.hide(text);
     }
 
     @Override

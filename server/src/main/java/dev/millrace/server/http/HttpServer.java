@@ -66,6 +66,7 @@ public final class HttpServer implements AutoCloseable {
                 .addHttpListener(listener.port(), listener.host())
                 .setIoThreads(IO_THREADS)
                 .setWorkerThreads(limits.runningMax() + HEALTH_THREADS)
+                .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, HEALTH_THREADS)
                 .setBufferSize(BUFFER_BYTES)
                 .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())

@@ -1,7 +1,10 @@
 package dev.millrace.server.logging;
 
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.server.UserError;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.logging.ConsoleHandler;
@@ -35,6 +38,7 @@ public final class Logs {
 
     /** Logs to standard error. */
     public static void toStandardError() {
+        hideSecretsElsewhere();
         if (isConfiguredElsewhere()) {
             return;
         }
@@ -50,6 +54,7 @@ public final class Logs {
      * @throws UserError when it can't be written
      */
     public static void to(Path file) {
+        hideSecretsElsewhere();
         if (isConfiguredElsewhere()) {
             return;
         }
@@ -60,6 +65,20 @@ public final class Logs {
         } catch (IOException e) {
             throw new UserError("the log file " + file + " can't be written: " + e.getMessage(), e);
         }
+    }
+
+    /** Covers the output that bypasses {@link PlainFormatter}: the user's handlers, and the last words of plugins' threads. */
+    private static void hideSecretsElsewhere() {
+        if (isConfiguredElsewhere()) {
+            for (Handler handler : Logger.getLogger("").getHandlers()) {
+                SecretHidingFormatter.wrap(handler);
+            }
+        }
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+            var trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            System.err.print(KnownSecrets.OF_PROCESS.hide("Exception in thread \"" + thread.getName() + "\" " + trace));
+        });
     }
 
     private static boolean isConfiguredElsewhere() {

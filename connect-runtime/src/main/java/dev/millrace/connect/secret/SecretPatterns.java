@@ -1,0 +1,62 @@
+package dev.millrace.connect.secret;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes secrets by the name of their setting, and by their place in URLs and connection strings. */
+final class SecretPatterns {
+
+    /** A part of a value. The end is exclusive. */
+    record Span(int start, int end) {}
+
+    private static final String WORD = "(?:password|passwd|passphrase|pwd|secret|token|credentials"
+            + "|(?:api|access|account|private|secret|encryption|license)[._-]?key)";
+
+    /** Only the end of a name counts: {@code token.endpoint.url} and {@code password.file} are no secrets. */
+    private static final Pattern NAME = Pattern.compile("(?i)(?:" + WORD
+            + "|[._-]pass|jaas\\.config|user\\.info|keystore\\.key|authorization|credentials\\.json)$");
+
+    private static final String VALUE_QUOTED = "\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"";
+
+    /** The first group of each pattern is the secret. Of overlapping matches the earlier pattern wins. */
+    private static final List<Pattern> EMBEDDED = Stream.of(
+                    WORD + "=" + VALUE_QUOTED, // JAAS
+                    WORD + "\"\\s*:\\s*" + VALUE_QUOTED, // JSON
+                    WORD + "='([^']+)'",
+                    WORD + "=\\{((?:[^}]++|}})++)}", // SQL Server
+                    "[?&](?:[\\w.-]{0,64}" + WORD + "|sig)=([^&\\s]+)",
+                    ";\\s?[\\w.-]{0,64}" + WORD + "=([^;]+)",
+                    WORD + "=([^;&\\s\"']+)",
+                    "://[^/:\\s;?]*+:(?!\\d+[;?])([^/\\s]+)@",
+                    "jdbc:oracle:\\w+:[^/@:]+/(.+)@",
+                    "authorization\\s?[:=]\\s?(?:basic|bearer) ([^\\s,;|\"]+)")
+            .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE))
+            .toList();
+
+    private SecretPatterns() {}
+
+    static boolean isSecretName(String setting) {
+        return NAME.matcher(setting).find();
+    }
+
+    /** Returns the secrets within a value, from left to right. */
+    static List<Span> embeddedIn(String value) {
+        List<Span> spans = new ArrayList<>();
+        var taken = new BitSet();
+        for (Pattern pattern : EMBEDDED) {
+            pattern.matcher(value).results().forEach(match -> {
+                if (match.start(1) < match.end(1)
+                        && taken.get(match.start(1), match.end(1)).isEmpty()) {
+                    taken.set(match.start(1), match.end(1));
+                    spans.add(new Span(match.start(1), match.end(1)));
+                }
+            });
+        }
+        spans.sort(Comparator.comparingInt(Span::start));
+        return spans;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.millrace.connect.secret;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LiteralSecretsTest {
+
+    /** The value has its secrets between « and ». */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            database.password     | «x»
+            aws.secret.access.key | «abc»
+            camel.s3.secretKey    | «abc»
+            auth.token            | «abc»
+            sasl.jaas.config      | «Plain required username="u" password="p";»
+            sasl.jaas.config      | Plain required username="${env:U}" password="«p \\" q»";
+            sasl.jaas.config      | Plain required username="u" password="${file:/a:b}";
+            database.password     | ${file:/a:b}
+            database.password     | «a${b}c»
+            url                   | mongodb://me:«p@ss:w»@host:27017/db
+            url                   | redis://:«1234»@host
+            url                   | https://a:«one»@h1,https://b:«two»@h2
+            url                   | https://${env:U}:«p»@${file:/a:host}/
+            url                   | https://me:${file:/a:b}@host
+            url                   | jdbc:postgresql://h:5432/db?user=a@b&password=«p;q»&ssl=true
+            url                   | jdbc:sqlserver://h:1433;user=a@b;password=«p&q»;x=1
+            url                   | jdbc:sqlserver://h;password={«p;}}q»};x=1
+            url                   | jdbc:oracle:thin:scott/«tiger»@//h:1521/db
+            url                   | jdbc:oracle:thin:@//h:1521/db
+            url                   | https://host:8080/@me
+            connection            | host=h password='«p q»' user=u
+            headers               | Accept:text/plain,Authorization: Bearer «abc.def»
+            keyfile               | {"id": "1", "private_key": "«a\\nb»"}
+            token.endpoint.url    | https://host/token
+            use.default.credentials | true
+            primary.key           | id
+            name                  | token=1
+            """)
+    void masks_secrets_and_nothing_else(String setting, String marked) {
+        assertThat(LiteralSecrets.BY_NAME.mask(Map.of(setting, marked.replaceAll("[«»]", ""))))
+                .containsEntry(setting, marked.replaceAll("«.*?»", "[hidden]"));
+    }
+
+    @Test
+    void finds_the_password_within_a_secret() {
+        assertThat(LiteralSecrets.BY_NAME.in(Map.of("sasl.jaas.config", "Plain required password=\"inner\";")))
+                .contains("inner");
+    }
+
+    @Test
+    void masks_a_long_value() {
+        String json = "{\"private_key\":\"" + "line\\n".repeat(20_000) + "\"}";
+
+        assertThat(LiteralSecrets.BY_NAME.mask(Map.of("file", json)))
+                .containsEntry("file", "{\"private_key\":\"[hidden]\"}");
+    }
+}

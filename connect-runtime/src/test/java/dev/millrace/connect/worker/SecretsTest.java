@@ -1,0 +1,54 @@
+package dev.millrace.connect.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SecretsTest {
+
+    private final Secrets secrets = new Secrets(Map.of("vault", new ExpiringProvider()));
+
+    @Test
+    void a_value_that_is_part_of_a_setting_is_hidden() {
+        secrets.resolve(Map.of("login", "me/${vault:1:k}"));
+
+        assertThat(secrets.hide("wrong: secret")).isEqualTo("wrong: [hidden]");
+    }
+
+    @Test
+    void a_literal_secret_is_hidden_also_in_a_url() {
+        secrets.resolve(Map.of("db.password", "a&b/c"));
+
+        assertThat(secrets.hide("a&b/c ?p=a%26b%2Fc")).isEqualTo("[hidden] ?p=[hidden]");
+    }
+
+    @Test
+    void copies_under_other_names_become_references() {
+        Map<String, String> raw = Map.of("login", "me/${vault:1:k}");
+        Map<String, String> task =
+                Map.of("whole", "me/secret", "alone", "secret", "built", "-p secret -v", "table", "secretary");
+
+        Map<String, String> stored = secrets.restore(task, raw, secrets.resolve(raw));
+
+        assertThat(stored)
+                .isEqualTo(Map.of(
+                        "whole",
+                        "me/${vault:1:k}",
+                        "alone",
+                        "${vault:1:k}",
+                        "built",
+                        "-p ${vault:1:k} -v",
+                        "table",
+                        "secretary"));
+        assertThat(secrets.resolve(stored)).isEqualTo(task);
+    }
+
+    @Test
+    void a_setting_that_equals_a_secret_by_chance_does_not_follow_it() {
+        Map<String, String> raw = Map.of("user", "secret", "password", "${vault:1:k}");
+
+        assertThat(secrets.restore(Map.of("db.user", "secret", "db.password", "secret"), raw, secrets.resolve(raw)))
+                .isEqualTo(Map.of("db.user", "secret", "db.password", "${vault:1:k}"));
+    }
+}
