@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasksMadeFrom the connector config at the commit of the task configs; null when there are none, or when compaction
  *     has left an incomplete set, so that the connector must create them again
  * @param fencedTasks the number of tasks whose producers may exist; null if unknown
+ * @param fenced whether the producers of all tasks before the current set are fenced
  */
 public record ConnectorPlan(
         String name,
@@ -24,20 +25,42 @@ public record ConnectorPlan(
         List<Map<String, String>> taskConfigs,
         long tasksRevision,
         @Nullable Map<String, String> tasksMadeFrom,
-        @Nullable Integer fencedTasks) {
+        @Nullable Integer fencedTasks,
+        boolean fenced) {
 
-    static ConnectorPlan fresh(String name, Map<String, String> config, long revision, TargetState target) {
-        return new ConnectorPlan(name, config, revision, target, List.of(), revision, null, null);
+    public ConnectorPlan(
+            String name,
+            Map<String, String> config,
+            long configRevision,
+            TargetState target,
+            List<Map<String, String>> taskConfigs,
+            long tasksRevision,
+            @Nullable Map<String, String> tasksMadeFrom,
+            @Nullable Integer fencedTasks) {
+        this(name, config, configRevision, target, taskConfigs, tasksRevision, tasksMadeFrom, fencedTasks, false);
+    }
+
+    static ConnectorPlan fresh(
+            String name, Map<String, String> config, long revision, TargetState target, @Nullable Integer fencedTasks) {
+        return new ConnectorPlan(name, config, revision, target, List.of(), revision, null, fencedTasks);
     }
 
     ConnectorPlan withConfig(Map<String, String> newConfig, long revision) {
         return new ConnectorPlan(
-                name, newConfig, revision, target, taskConfigs, tasksRevision, tasksMadeFrom, fencedTasks);
+                name, newConfig, revision, target, taskConfigs, tasksRevision, tasksMadeFrom, fencedTasks, fenced);
     }
 
     ConnectorPlan withTarget(TargetState newTarget) {
         return new ConnectorPlan(
-                name, config, configRevision, newTarget, taskConfigs, tasksRevision, tasksMadeFrom, fencedTasks);
+                name,
+                config,
+                configRevision,
+                newTarget,
+                taskConfigs,
+                tasksRevision,
+                tasksMadeFrom,
+                fencedTasks,
+                fenced);
     }
 
     ConnectorPlan withTasks(List<Map<String, String>> configs, long revision) {
@@ -51,7 +74,7 @@ public record ConnectorPlan(
 
     ConnectorPlan withFencedTasks(int count) {
         return new ConnectorPlan(
-                name, config, configRevision, target, taskConfigs, tasksRevision, tasksMadeFrom, count);
+                name, config, configRevision, target, taskConfigs, tasksRevision, tasksMadeFrom, count, true);
     }
 
     public List<TaskId> tasks() {

@@ -1,8 +1,10 @@
 package dev.millrace.connect.plan;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The connectors and tasks that should run on this worker. Immutable. */
 public record Desired(SortedMap<String, ConnectorPlan> connectors, SortedMap<TaskId, Task> tasks) {
@@ -24,6 +26,21 @@ public record Desired(SortedMap<String, ConnectorPlan> connectors, SortedMap<Tas
         boolean isHere(String connector);
 
         boolean isHere(TaskId task);
+
+        static Placement of(Set<Work> work) {
+            Set<WorkId> ids = work.stream().map(Work::id).collect(Collectors.toSet());
+            return new Placement() {
+                @Override
+                public boolean isHere(String connector) {
+                    return ids.contains(WorkId.of(connector));
+                }
+
+                @Override
+                public boolean isHere(TaskId task) {
+                    return ids.contains(WorkId.of(task));
+                }
+            };
+        }
 
         Placement ALL_HERE = new Placement() {
             @Override

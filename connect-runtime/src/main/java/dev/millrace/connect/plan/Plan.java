@@ -29,6 +29,10 @@ public final class Plan implements Decider<PlanCommand, PlanEvent> {
     private final SortedMap<String, ConnectorPlan> connectors = new TreeMap<>();
     private final Map<String, TargetState> targets = new HashMap<>();
     private final Map<String, SortedMap<Integer, Map<String, String>>> uncommitted = new HashMap<>();
+
+    /** Outlives a connector, as its producers may. */
+    private final Map<String, Integer> fencedTasks = new HashMap<>();
+
     private long revision;
     private @Nullable PlanImage image;
 
@@ -36,7 +40,7 @@ public final class Plan implements Decider<PlanCommand, PlanEvent> {
     public PlanImage image() {
         PlanImage current = image;
         if (current == null) {
-            current = new PlanImage(Collections.unmodifiableMap(new LinkedHashMap<>(connectors)));
+            current = new PlanImage(Collections.unmodifiableMap(new LinkedHashMap<>(connectors)), revision);
             image = current;
         }
         return current;
@@ -45,6 +49,12 @@ public final class Plan implements Decider<PlanCommand, PlanEvent> {
     @Override
     public Decision<PlanEvent> decide(PlanCommand command) {
         return PlanRules.decide(command, connectors.get(command.connector()));
+    }
+
+    /** Applies the record at an offset. Revisions follow from offsets, so that all workers agree on them despite compaction. */
+    public void apply(PlanEvent event, long offset) {
+        revision = offset;
+        apply(event);
     }
 
     @Override
@@ -62,7 +72,8 @@ public final class Plan implements Decider<PlanCommand, PlanEvent> {
                                     name,
                                     configured.config(),
                                     revision,
-                                    targets.getOrDefault(name, TargetState.RUNNING)));
+                                    targets.getOrDefault(name, TargetState.RUNNING),
+                                    fencedTasks.get(name)));
         } else if (event instanceof ConnectorRemoved) {
             connectors.remove(name);
             uncommitted.remove(name);
@@ -78,8 +89,9 @@ public final class Plan implements Decider<PlanCommand, PlanEvent> {
                     .put(configured.task().task(), configured.config());
         } else if (event instanceof TasksCommitted committed) {
             commitTasks(name, committed.count(), present);
-        } else if (event instanceof TasksFenced fenced && present != null) {
-            connectors.put(name, present.withFencedTasks(fenced.count()));
+        } else if (event instanceof TasksFenced fenced) {
+            fencedTasks.put(name, fenced.count());
+            connectors.computeIfPresent(name, (n, plan) -> plan.withFencedTasks(fenced.count()));
         }
     }
 

@@ -35,6 +35,14 @@ public sealed interface PlanCommand {
     record SetTaskConfigs(String connector, long configRevision, List<Map<String, String>> configs)
             implements PlanCommand {}
 
-    /** Records that tasks of the current generation are about to start with exactly-once. */
-    record FenceTasks(String connector, int count) implements PlanCommand {}
+    /**
+     * Records that former tasks are fenced, and that this number of tasks is about to start with exactly-once.
+     *
+     * @param tasksRevision of these tasks; the command has no effect if there is a newer one
+     */
+    record FenceTasks(String connector, int count, long tasksRevision) implements PlanCommand {
+        public FenceTasks(String connector, int count) {
+            this(connector, count, Long.MAX_VALUE);
+        }
+    }
 }

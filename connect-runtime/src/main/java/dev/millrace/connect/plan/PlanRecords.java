@@ -75,7 +75,7 @@ public final class PlanRecords {
                 .put("state.v2", target == TargetState.RUNNING ? "STARTED" : target.name());
     }
 
-    private static Entry entry(String key, ObjectNode value) {
+    static Entry entry(String key, ObjectNode value) {
         try {
             return new Entry(key, JSON.writeValueAsBytes(value));
         } catch (JsonProcessingException e) {

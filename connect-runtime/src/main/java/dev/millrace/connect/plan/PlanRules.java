@@ -46,7 +46,9 @@ final class PlanRules {
             return setTaskConfigs(present, set);
         }
         PlanCommand.FenceTasks note = (PlanCommand.FenceTasks) command;
-        return Decision.of(new TasksFenced(present.name(), note.count()));
+        return note.tasksRevision() < present.tasksRevision()
+                ? Decision.nothing()
+                : Decision.of(new TasksFenced(present.name(), note.count()));
     }
 
     private static Decision<PlanEvent> create(CreateConnector create) {

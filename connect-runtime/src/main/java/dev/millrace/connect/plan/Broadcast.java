@@ -1,0 +1,23 @@
+package dev.millrace.connect.plan;
+
+import org.jspecify.annotations.Nullable;
+
+/** A request that reaches all running workers through the config topic. It is no part of the plan, and a starting worker skips it. */
+public sealed interface Broadcast {
+
+    /**
+     * Restarts a connector or its tasks (KIP-745).
+     *
+     * @param task the only task to restart; null for the connector
+     */
+    record Restart(String connector, @Nullable Integer task, boolean includeTasks, boolean onlyFailed)
+            implements Broadcast {
+        public boolean covers(WorkId id, boolean failed) {
+            boolean named = task == null ? includeTasks || !id.namesTask() : id.task() == task;
+            return named && id.connector().equals(connector) && (failed || !onlyFailed);
+        }
+    }
+
+    /** Sets the level of a logger (KIP-976). */
+    record LogLevel(String logger, String level) implements Broadcast {}
+}

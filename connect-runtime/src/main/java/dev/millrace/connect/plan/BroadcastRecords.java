@@ -1,0 +1,56 @@
+package dev.millrace.connect.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Converts broadcasts to and from records of the config topic, in Kafka Connect's format with the added field {@code task}. */
+public final class BroadcastRecords {
+    private static final String RESTART = "restart-connector-";
+    private static final String LOGGER = "logger-cluster-";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private BroadcastRecords() {}
+
+    public static PlanRecords.Entry encode(Broadcast broadcast) {
+        if (broadcast instanceof Broadcast.Restart restart) {
+            return PlanRecords.entry(
+                    RESTART + restart.connector(),
+                    JSON.createObjectNode()
+                            .put("include-tasks", restart.includeTasks())
+                            .put("only-failed", restart.onlyFailed())
+                            .put("task", restart.task()));
+        }
+        var level = (Broadcast.LogLevel) broadcast;
+        return PlanRecords.entry(
+                LOGGER + level.logger(), JSON.createObjectNode().put("level", level.level()));
+    }
+
+    /** Returns the broadcast of a record; empty for a record of another kind. */
+    public static Optional<Broadcast> decode(String key, byte @Nullable [] value) {
+        if (value != null && key.startsWith(RESTART)) {
+            JsonNode json = parse(value);
+            return Optional.of(new Broadcast.Restart(
+                    key.substring(RESTART.length()),
+                    json.path("task").isInt() ? json.path("task").intValue() : null,
+                    json.path("include-tasks").asBoolean(),
+                    json.path("only-failed").asBoolean()));
+        }
+        if (value != null && key.startsWith(LOGGER)) {
+            return Optional.of(new Broadcast.LogLevel(
+                    key.substring(LOGGER.length()), parse(value).path("level").asText()));
+        }
+        return Optional.empty();
+    }
+
+    private static JsonNode parse(byte[] value) {
+        try {
+            return JSON.readTree(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

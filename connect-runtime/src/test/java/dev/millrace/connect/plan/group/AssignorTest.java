@@ -1,0 +1,188 @@
+package dev.millrace.connect.plan.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.plan.WorkId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Runs the rounds of several {@link Membership}s without a broker. */
+class AssignorTest {
+    private final Map<String, Worker> workers = new TreeMap<>();
+    private Set<Work> plan = tasks(6, 1);
+    private long version = 1;
+    private int generation;
+
+    private final class Worker {
+        final Membership membership;
+        final Set<Work> running = new HashSet<>();
+        Set<Work> known = plan;
+        long knownVersion = version;
+
+        Worker(String id, String configTopic) {
+            membership = new Membership(id, configTopic);
+            workers.put(id, this);
+            start();
+        }
+
+        void read() {
+            known = plan;
+            knownVersion = version;
+        }
+
+        Set<Work> claim() {
+            return membership.claim(knownVersion, known, Set.copyOf(running));
+        }
+
+        void start() {
+            claim().stream()
+                    .filter(work -> running.stream().noneMatch(work::excludes))
+                    .forEach(running::add);
+        }
+
+        void stop() {
+            running.retainAll(claim());
+            claim();
+        }
+    }
+
+    private Worker join(String id) {
+        return new Worker(id, "configs");
+    }
+
+    private static Set<Work> tasks(int count, long revision) {
+        return IntStream.range(0, count)
+                .mapToObj(task -> new Work(new WorkId("orders", task), revision))
+                .collect(Collectors.toSet());
+    }
+
+    private void round(Runnable meanwhile) {
+        generation++;
+        Map<String, Announcement> announced = new HashMap<>();
+        workers.forEach((id, worker) -> announced.put(id, worker.membership.announce(generation)));
+        meanwhile.run();
+        Assignor.assign(announced)
+                .forEach((id, grant) -> workers.get(id).membership.onGrant(grant, generation));
+    }
+
+    /** Runs rounds for as long as a member asks for one. */
+    private void settle() {
+        for (int rounds = 0; rounds < 10; rounds++) {
+            workers.values().forEach(worker -> {
+                worker.read();
+                worker.stop();
+                worker.start();
+            });
+            if (workers.values().stream().noneMatch(worker -> worker.membership.needsRound())) {
+                return;
+            }
+            round(() -> {});
+        }
+        throw new AssertionError("The rounds don't end");
+    }
+
+    @Test
+    void a_new_worker_gets_its_share_and_nothing_else_moves() {
+        Worker first = join("a");
+        join("b");
+        settle();
+        Set<Work> before = Set.copyOf(first.running);
+
+        Worker added = join("c");
+        settle();
+
+        assertThat(added.running).hasSize(2);
+        assertThat(first.running).hasSize(2).isSubsetOf(before);
+    }
+
+    @Test
+    void a_worker_that_returns_from_a_pause_does_not_get_its_task_back() {
+        plan = tasks(1, 1);
+        Worker paused = join("a");
+        Worker other = join("b");
+        settle();
+        workers.remove("a");
+        round(() -> {});
+
+        workers.put("a", paused);
+        round(() -> {});
+        settle();
+
+        assertThat(paused.running).isEmpty();
+        assertThat(other.running).isEqualTo(plan);
+    }
+
+    @Test
+    void a_worker_with_another_config_topic_runs_its_whole_plan() {
+        join("a");
+        Worker other = new Worker("b", "other-configs");
+
+        settle();
+
+        assertThat(other.running).isEqualTo(plan);
+    }
+
+    @Test
+    void a_grant_for_an_earlier_process_leads_to_another_round() {
+        Membership restarted = join("a").membership;
+        restarted.announce(2);
+
+        restarted.onGrant(new Grant(1, plan, Set.of("a")), 1);
+
+        assertThat(restarted.needsRound()).isTrue();
+    }
+
+    @Test
+    void under_random_events_no_work_runs_twice_and_all_ends_up_balanced() {
+        var random = new Random(1);
+        join("a");
+        for (int event = 1; event <= 30_000; event++) {
+            switch (random.nextInt(15)) {
+                case 0 -> plan = tasks(random.nextInt(9), ++version);
+                case 1 -> join("w" + random.nextInt(3));
+                case 2 -> {
+                    workers.remove("w" + random.nextInt(3));
+                    round(() -> step(random));
+                }
+                case 3, 4 -> round(() -> step(random));
+                default -> step(random);
+            }
+            List<Work> running = running();
+            assertThat(running)
+                    .as("event %d", event)
+                    .allMatch(work -> running.stream().filter(work::excludes).count() == 1);
+            if (event % 30 == 0) {
+                settle();
+                assertThat(running()).as("event %d", event).containsExactlyInAnyOrderElementsOf(plan);
+                var sizes = workers.values().stream()
+                        .mapToInt(worker -> worker.running.size())
+                        .summaryStatistics();
+                assertThat(sizes.getMax() - sizes.getMin())
+                        .as("event %d", event)
+                        .isLessThanOrEqualTo(1);
+            }
+        }
+    }
+
+    private List<Work> running() {
+        return workers.values().stream()
+                .flatMap(worker -> worker.running.stream())
+                .toList();
+    }
+
+    private void step(Random random) {
+        Worker worker = List.copyOf(workers.values()).get(random.nextInt(workers.size()));
+        List.<Runnable>of(worker::read, worker::start, worker::stop)
+                .get(random.nextInt(3))
+                .run();
+    }
+}
