@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -48,6 +50,8 @@ final class Clients {
     /** Unlimited, as in Kafka Connect: an unavailable broker delays records, but fails no task and loses nothing. */
     private static final int DELIVERY_TIMEOUT_MS = Integer.MAX_VALUE;
 
+    private static final String BOOTSTRAP = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
+
     private final WorkerConfig config;
     private final ConnectorClientConfigOverridePolicy policy;
 
@@ -66,6 +70,11 @@ final class Clients {
     Consumer<byte[], byte[]> storageConsumer() {
         Map<String, Object> settings = config.storageClientSettings(ConsumerConfig.configNames());
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, config.groupId() + "-storage");
+        return storageConsumer(settings);
+    }
+
+    private static Consumer<byte[], byte[]> storageConsumer(Map<String, Object> settings) {
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
@@ -87,6 +96,69 @@ final class Clients {
         // that could make it fail for good.
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
         settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+        return settings;
+    }
+
+    /** Creates a producer for the config topic, with the transactional id of Kafka Connect's leader. */
+    Producer<byte[], byte[]> configProducer() {
+        Map<String, Object> settings = storageProducerSettings();
+        settings.put(ProducerConfig.CLIENT_ID_CONFIG, config.groupId() + "-configs");
+        settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+        settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "connect-cluster-" + config.groupId());
+        return producer(settings);
+    }
+
+    /** Returns the settings of the worker as a static member, so that its restart does not wait for the old session. */
+    Map<String, Object> groupSettings() {
+        Map<String, Object> settings = config.storageClientSettings(ConsumerConfig.configNames());
+        settings.put(ConsumerConfig.CLIENT_ID_CONFIG, config.groupId() + "-group");
+        settings.put(ConsumerConfig.GROUP_ID_CONFIG, config.groupId());
+        settings.put(
+                ConsumerConfig.GROUP_INSTANCE_ID_CONFIG,
+                hash(config.configTopic().name(), config.workerId(), HostName.LOCAL));
+        return settings;
+    }
+
+    /** Returns whether a source may write to another cluster than the worker's. */
+    boolean writesElsewhere(Owner owner) {
+        return !Objects.equals(
+                sourceProducerSettings(owner).get(BOOTSTRAP),
+                storageProducerSettings().get(BOOTSTRAP));
+    }
+
+    /** Creates an admin client for the cluster that a source writes to. */
+    Admin targetAdmin(Owner owner) {
+        Map<String, Object> settings = towardsTarget(config.adminSettings(), owner);
+        settings.putAll(overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
+        return here(() -> Admin.create(settings));
+    }
+
+    /** Creates the consumer of a source's own offset topic. */
+    Consumer<byte[], byte[]> offsetConsumer(Owner owner) {
+        Map<String, Object> settings = towardsTarget(config.consumerSettings(), owner);
+        settings.putAll(overrides(owner, CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER));
+        return storageConsumer(settings);
+    }
+
+    Producer<byte[], byte[]> offsetProducer(Owner owner) {
+        Map<String, Object> settings = sourceProducerSettings(owner);
+        settings.keySet()
+                .removeAll(Set.of(
+                        ProducerConfig.CLIENT_ID_CONFIG,
+                        ProducerConfig.TRANSACTIONAL_ID_CONFIG,
+                        ProducerConfig.PARTITIONER_CLASS_CONFIG));
+        return producer(settings);
+    }
+
+    /** Adds the connection of the source's producer, if that leads to another cluster. */
+    private Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
+        if (writesElsewhere(owner)) {
+            sourceProducerSettings(owner).forEach((name, value) -> {
+                if (name.matches("(bootstrap|security|ssl|sasl)\\..*")) {
+                    settings.put(name, value);
+                }
+            });
+        }
         return settings;
     }
 
@@ -198,12 +270,18 @@ final class Clients {
     }
 
     /**
-     * Returns an id that is the same after a crash, and differs from that of any other task or worker. A hash, since few
-     * characters are allowed.
+     * Returns an id that is the same after a crash, and on any worker of a group: a task then replaces its dead predecessor at once.
      */
     private String instanceId(TaskId task) {
-        String names = String.join("\n", config.groupId(), config.workerId(), HostName.LOCAL, task.toString());
-        return UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8)).toString();
+        return config.group().enabled()
+                ? hash(config.groupId(), config.configTopic().name(), task.toString())
+                : hash(config.groupId(), config.workerId(), HostName.LOCAL, task.toString());
+    }
+
+    /** An instance id allows few characters. */
+    private static String hash(String... names) {
+        return UUID.nameUUIDFromBytes(String.join("\n", names).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** Distinguishes workers on several machines with the default worker id. Looked up once, when needed. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TargetState;
@@ -14,19 +15,17 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.PluginInfo;
-import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.connect.worker.answer.WorkerProgress;
-import dev.millrace.connect.worker.storage.StatusStore;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +39,7 @@ public final class ConnectWorker implements AutoCloseable {
     private final WorkerConfig config;
     private volatile @Nullable RunningWorker running;
     private volatile boolean closed;
+    private volatile Consumer<Broadcast.LogLevel> onLogLevel = level -> {};
 
     /** Stores the config. {@link #start} starts the worker. */
     public ConnectWorker(WorkerConfig config) {
@@ -52,7 +52,16 @@ public final class ConnectWorker implements AutoCloseable {
      * @throws ConnectException when the cluster is unavailable or the topics can't be used
      */
     public void start() {
-        running = RunningWorker.start(config, InstantSource.system());
+        RunningWorker started = RunningWorker.start(config, InstantSource.system());
+        started.storage().plan().listen(broadcast -> {
+            if (broadcast instanceof Broadcast.LogLevel level) {
+                onLogLevel.accept(level);
+            }
+        });
+        running = started;
+        if (closed) {
+            started.close();
+        }
     }
 
     /** Stops all tasks after a last commit, within the graceful timeout, then closes the clients. Idempotent. */
@@ -80,6 +89,9 @@ public final class ConnectWorker implements AutoCloseable {
         }
         String error =
                 closed ? "The worker is stopping." : worker.storage().log().error();
+        if (error == null) {
+            error = worker.group().error();
+        }
         return error == null
                 ? new WorkerHealth(
                         WorkerHealth.Status.healthy, "Worker has completed startup and is ready to handle requests.")
@@ -177,9 +189,37 @@ public final class ConnectWorker implements AutoCloseable {
         return named;
     }
 
-    private void execute(PlanCommand command) {
+    /** Returns the storage for a change. A worker outside its group must not write: Kafka Connect's workers may own the topics. */
+    private WorkerStorage writable() {
         RunningWorker worker = worker();
-        if (worker.storage().plan().execute(worker.storage().log(), command) instanceof Decision.Refused<?> refused) {
+        try {
+            worker.group().requireMembership();
+        } catch (ConnectException e) {
+            throw new RequestRefusedException(503, String.valueOf(e.getMessage()));
+        }
+        return worker.storage();
+    }
+
+    /** Reads the changes that other workers have confirmed, if that is possible within a second. */
+    public void catchUp() {
+        RunningWorker worker = running;
+        if (worker != null && !closed) {
+            worker.catchUp();
+        }
+    }
+
+    /** Sets the level of a logger on all running workers (KIP-976). */
+    public void broadcastLogLevel(String logger, String level) {
+        writable().broadcast(new Broadcast.LogLevel(logger, level));
+    }
+
+    /** Sets the receiver of the levels that any worker broadcasts. It must not block. */
+    public void onLogLevel(Consumer<Broadcast.LogLevel> listener) {
+        onLogLevel = listener;
+    }
+
+    private void execute(PlanCommand command) {
+        if (writable().execute(command) instanceof Decision.Refused<?> refused) {
             throw switch (refused.reason()) {
                 case BAD_REQUEST -> RequestRefusedException.badRequest(refused.message());
                 case NOT_FOUND -> RequestRefusedException.notFound(refused.message());
@@ -198,32 +238,20 @@ public final class ConnectWorker implements AutoCloseable {
 
     public ConnectorStatus status(String name) {
         ConnectorPlan plan = plan(name);
-        StatusStore statuses = worker().storage().statuses();
-        List<ConnectorStatus.Task> tasks = new ArrayList<>();
-        SortedMap<TaskId, StatusStore.Status> known = statuses.tasks(name);
-        known.forEach((id, status) -> tasks.add(task(id, status)));
-        StatusStore.Status own = statuses.connector(name);
-        return new ConnectorStatus(name, connector(own), tasks, type(plan.config()));
+        return worker().statuses().status(plan, type(plan.config()));
     }
 
-    /** Returns the state of the connector. A new one is unassigned at first. */
-    private ConnectorStatus.Connector connector(StatusStore.@Nullable Status status) {
-        return status == null
-                ? new ConnectorStatus.Connector(RunState.UNASSIGNED, config.workerId(), null, null)
-                : new ConnectorStatus.Connector(status.state(), status.workerId(), status.trace(), status.version());
-    }
-
-    private static ConnectorStatus.Task task(TaskId id, StatusStore.Status status) {
-        return new ConnectorStatus.Task(id.task(), status.state(), status.workerId(), status.trace(), status.version());
+    /** Returns the status with lag, throughput and the history of failures. */
+    public StatusDetails statusDetails(String name) {
+        ConnectorPlan plan = plan(name);
+        return worker().statuses().details(plan, type(plan.config()));
     }
 
     public ConnectorStatus.Task status(TaskId id) {
-        StatusStore.Status status =
-                worker().storage().statuses().tasks(id.connector()).get(id);
-        if (status == null) {
-            throw RequestRefusedException.notFound("No status found for task " + id);
-        }
-        return task(id, status);
+        return worker().statuses().tasks(id.connector()).stream()
+                .filter(task -> task.id() == id.task())
+                .findFirst()
+                .orElseThrow(() -> RequestRefusedException.notFound("No status found for task " + id));
     }
 
     public List<TaskInfo> tasks(String name) {
@@ -240,32 +268,18 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Restarts the connector and, depending on the flags, its tasks (KIP-745). Returns the parts to be restarted. */
     public ConnectorStatus restart(String name, boolean includeTasks, boolean onlyFailed) {
-        ConnectorStatus status = status(name);
-        Reconciler reconciler = worker().reconciler();
-        ConnectorStatus.Connector connector = status.connector();
-        if (!onlyFailed || connector.state() == RunState.FAILED) {
-            connector =
-                    new ConnectorStatus.Connector(RunState.RESTARTING, connector.workerId(), null, connector.version());
-            reconciler.restart(name);
-        }
-        List<ConnectorStatus.Task> tasks = new ArrayList<>();
-        for (ConnectorStatus.Task task : status.tasks()) {
-            if (includeTasks && (!onlyFailed || task.state() == RunState.FAILED)) {
-                tasks.add(new ConnectorStatus.Task(
-                        task.id(), RunState.RESTARTING, task.workerId(), null, task.version()));
-                reconciler.restart(new TaskId(name, task.id()));
-            } else {
-                tasks.add(task);
-            }
-        }
-        return new ConnectorStatus(name, connector, tasks, status.type());
+        var request = new Broadcast.Restart(name, null, includeTasks, onlyFailed);
+        ConnectorStatus status =
+                worker().statuses().restarting(request, type(plan(name).config()));
+        writable().broadcast(request);
+        return status;
     }
 
     public void restart(TaskId id) {
         if (!plan(id.connector()).tasks().contains(id)) {
             throw RequestRefusedException.notFound("Unknown task: " + id);
         }
-        worker().reconciler().restart(id);
+        writable().broadcast(new Broadcast.Restart(id.connector(), id.task(), true, false));
     }
 
     public ConnectorOffsets offsets(String name) {
@@ -288,14 +302,14 @@ public final class ConnectWorker implements AutoCloseable {
 
     private ConnectorPlan stopped(String name) {
         ConnectorPlan plan = plan(name);
-        boolean taskRuns = worker().reconciler().taskThreads().stream()
-                .anyMatch(thread -> thread.id().connector().equals(name));
-        if (plan.target() != TargetState.STOPPED || taskRuns) {
+
+        if (plan.target() != TargetState.STOPPED) {
             throw RequestRefusedException.badRequest(
                     "Connectors must be in the STOPPED state before their offsets can be modified. This can be done for the"
                             + " specified connector by issuing a 'PUT' request to the '/connectors/" + name
                             + "/stop' endpoint");
         }
+        worker().awaitTasksEnded(name);
         return plan;
     }
 
@@ -362,89 +376,10 @@ public final class ConnectWorker implements AutoCloseable {
         return worker().plugin(connectorConfig).loader();
     }
 
+    /** Returns the counters of the connectors and tasks that run on this worker. */
     public WorkerProgress progress() {
         RunningWorker worker = worker();
-        List<WorkerProgress.Connector> connectors = new ArrayList<>();
-        List<WorkerProgress.SourceTask> sources = new ArrayList<>();
-        List<WorkerProgress.SinkTask> sinks = new ArrayList<>();
-        for (ConnectorPlan plan : worker.storage().plan().image().connectors().values()) {
-            ConnectorType type = type(plan.config());
-            ConnectorThread thread = worker.reconciler().connectorThread(plan.name());
-            boolean settled = thread != null && isSettled(plan, thread);
-            connectors.add(new WorkerProgress.Connector(
-                    plan.name(),
-                    type,
-                    thread == null ? RunState.UNASSIGNED : thread.state(),
-                    settled,
-                    thread == null ? null : message(thread.failure())));
-            for (TaskId id : plan.tasks()) {
-                TaskThread task = worker.reconciler().taskThread(id);
-                if (task != null && type == ConnectorType.SOURCE) {
-                    sources.add(source(task));
-                } else if (task != null) {
-                    sinks.add(sink(task));
-                }
-            }
-        }
-        return new WorkerProgress(List.copyOf(connectors), List.copyOf(sources), List.copyOf(sinks));
-    }
-
-    private boolean isSettled(ConnectorPlan plan, ConnectorThread thread) {
-        if (plan.target() != TargetState.RUNNING || thread.state() == RunState.FAILED) {
-            return true;
-        }
-        return thread.plan().configRevision() == plan.configRevision()
-                && thread.tasksMade()
-                && plan.tasks().stream().allMatch(id -> isUnderWay(plan, id));
-    }
-
-    private boolean isUnderWay(ConnectorPlan plan, TaskId id) {
-        TaskThread task = worker().reconciler().taskThread(id);
-        return task != null
-                && task.task().plan().tasksRevision() == plan.tasksRevision()
-                && task.state() != RunState.UNASSIGNED;
-    }
-
-    private WorkerProgress.SourceTask source(TaskThread task) {
-        var counters = task.counters();
-        return new WorkerProgress.SourceTask(
-                task.id(),
-                task.state(),
-                counters.in(),
-                counters.out(),
-                counters.skipped(),
-                counters.failed(),
-                counters.uncommitted(),
-                counters.idle() && task.state() == RunState.RUNNING,
-                error(task));
-    }
-
-    private WorkerProgress.SinkTask sink(TaskThread task) {
-        var counters = task.counters();
-        return new WorkerProgress.SinkTask(
-                task.id(),
-                task.state(),
-                counters.in(),
-                counters.out(),
-                counters.skipped(),
-                counters.failed(),
-                counters.deadLettered(),
-                counters.idle() && task.state() == RunState.RUNNING,
-                error(task));
-    }
-
-    private @Nullable String error(TaskThread task) {
-        String failure = message(task.failure());
-        return failure != null ? failure : hidden(task.counters().lastError());
-    }
-
-    private @Nullable String message(@Nullable Throwable failure) {
-        return failure == null
-                ? null
-                : hidden(failure.getMessage() == null ? failure.toString() : failure.getMessage());
-    }
-
-    private @Nullable String hidden(@Nullable String text) {
-        return text == null ? null : worker().secrets().hide(text);
+        return new LocalProgress(worker.reconciler().runs(), worker.secrets()::hide)
+                .of(worker.storage().plan().image(), this::type);
     }
 }

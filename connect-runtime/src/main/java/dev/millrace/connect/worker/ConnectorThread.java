@@ -2,9 +2,12 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.worker.answer.RunState;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.metrics.PluginMetrics;
@@ -23,25 +26,19 @@ import org.slf4j.LoggerFactory;
  * Runs a connector on a thread of its own: starts and stops the plugin according to its target state, and requests task
  * configs after each start and when the connector asks for it. A hanging connector holds up no other.
  */
-final class ConnectorThread {
+final class ConnectorThread extends PluginThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectorThread.class);
     private static final long IDLE_WAIT_MS = 60_000;
     private static final long TASKS_RETRY_MS = 1_000;
 
-    private final ConnectorPlan plan;
     private final Host host;
-    private final Listener listener;
-    private final Signal signal = new Signal();
-    private final Thread thread;
 
     private volatile TargetState target;
-    private volatile boolean stopWanted;
-    private volatile boolean abandoned;
+
     private volatile boolean tasksWanted;
     private volatile boolean tasksMade;
-    private volatile RunState state = RunState.UNASSIGNED;
-    private volatile @Nullable Throwable failure;
+
     private volatile @Nullable Exception raised;
 
     /** The services of the worker for a connector. */
@@ -56,46 +53,20 @@ final class ConnectorThread {
         /** Returns the connector's config with references to config providers resolved. */
         Map<String, String> resolve(ConnectorPlan connector);
 
-        OffsetStorageReader offsets(String connector);
+        /** @param held receives the resources to close after the connector */
+        OffsetStorageReader offsets(ConnectorPlan connector, List<AutoCloseable> held);
 
-        PluginMetrics metrics(String connector);
+        PluginMetrics metrics(String connector, List<AutoCloseable> held);
 
         /** Writes the task configs to the plan and waits for the result. */
         void setTasks(
                 ConnectorPlan plan, Map<String, String> resolved, Connector connector, List<Map<String, String>> tasks);
     }
 
-    /** Receives a connector's events on its thread. Must not block. */
-    interface Listener {
-        void stateChanged(ConnectorThread thread);
-
-        /** Called when the thread ends. */
-        void ended(ConnectorThread thread);
-    }
-
-    ConnectorThread(ConnectorPlan plan, Host host, Listener listener) {
-        this.plan = plan;
+    ConnectorThread(ConnectorPlan plan, Host host, InstantSource clock, Runnable onChange) {
+        super(Work.of(plan.name()), plan, clock, onChange);
         this.host = host;
-        this.listener = listener;
         this.target = plan.target();
-        this.thread = new Thread(this::run, "connector-thread-" + plan.name());
-        this.thread.setDaemon(true);
-    }
-
-    void start() {
-        thread.start();
-    }
-
-    ConnectorPlan plan() {
-        return plan;
-    }
-
-    String name() {
-        return plan.name();
-    }
-
-    RunState state() {
-        return state;
     }
 
     TargetState target() {
@@ -107,10 +78,8 @@ final class ConnectorThread {
         return tasksMade;
     }
 
-    /** Returns the reason of the failure, or null. */
-    @Nullable
-    Throwable failure() {
-        return failure;
+    boolean owesTasks() {
+        return target == TargetState.RUNNING && !tasksMade && failure() == null;
     }
 
     void moveTo(TargetState wanted) {
@@ -118,43 +87,28 @@ final class ConnectorThread {
         signal.raise();
     }
 
-    void stop() {
-        stopWanted = true;
-        signal.raise();
-    }
-
-    /** Abandons a connector that did not stop in time. Its thread is not interrupted, for the same reason as a task's. */
-    void abandon() {
-        abandoned = true;
-    }
-
-    boolean isAbandoned() {
-        return abandoned;
-    }
-
-    private void run() {
+    @Override
+    void runPlugin() throws InterruptedException {
+        List<AutoCloseable> held = new ArrayList<>();
         try {
-            runConnector();
-        } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
-            failure = e;
-            change(RunState.FAILED);
+            runConnector(plan(), held);
         } finally {
-            listener.ended(this);
+            TaskWithResources.closeAll(held);
         }
     }
 
-    private void runConnector() throws InterruptedException {
+    private void runConnector(ConnectorPlan plan, List<AutoCloseable> held) throws InterruptedException {
         Plugin plugin = host.plugin(plan.config());
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             Connector connector = plugin.newInstance(Connector.class);
             connector.initialize(
                     connector instanceof SourceConnector
-                            ? new Source(host.offsets(plan.name()), host.metrics(plan.name()))
-                            : new Sink(host.metrics(plan.name())));
+                            ? new Source(host.offsets(plan, held), host.metrics(plan.name(), held))
+                            : new Sink(host.metrics(plan.name(), held)));
             boolean started = false;
             Map<String, String> resolved = plan.config();
             try {
-                while (!stopWanted) {
+                while (!stopWanted()) {
                     TargetState wanted = target;
                     if (wanted == TargetState.RUNNING && !started) {
                         resolved = host.resolve(plan);
@@ -162,20 +116,23 @@ final class ConnectorThread {
                         started = true;
                         tasksWanted = true;
                     } else if (wanted != TargetState.RUNNING && started) {
+                        tasksMade = false;
                         started = false;
                         connector.stop();
                     }
                     change(stateOf(wanted));
                     throwIfRaised();
-                    if (started && tasksWanted) {
+                    if (started && tasksWanted && !stopWanted()) {
                         tasksWanted = false;
                         if (!makeTasks(connector, resolved)) {
                             tasksWanted = true;
-                            signal.await(TASKS_RETRY_MS, () -> stopWanted || target != wanted);
+                            rest(TASKS_RETRY_MS, () -> target != wanted);
                             continue;
                         }
                     }
-                    signal.await(IDLE_WAIT_MS, () -> stopWanted || target != wanted || tasksWanted || raised != null);
+                    rest(
+                            IDLE_WAIT_MS,
+                            () -> target != wanted || (wanted == TargetState.RUNNING && tasksWanted) || raised != null);
                 }
             } finally {
                 if (started) {
@@ -191,6 +148,7 @@ final class ConnectorThread {
      * @return false if that has to be retried
      */
     private boolean makeTasks(Connector connector, Map<String, String> resolved) {
+        ConnectorPlan plan = plan();
         int max = Integer.parseInt(
                 plan.config().getOrDefault(ConnectorDefinition.TASKS_MAX, "1").trim());
         List<Map<String, String>> tasks = connector.taskConfigs(max);
@@ -226,14 +184,7 @@ final class ConnectorThread {
         Exception error = raised;
         if (error != null) {
             throw new ConnectException(
-                    "Connector " + plan.name() + " has reported an error: " + error.getMessage(), error);
-        }
-    }
-
-    private void change(RunState next) {
-        if (state != next) {
-            state = next;
-            listener.stateChanged(this);
+                    "Connector " + plan().name() + " has reported an error: " + error.getMessage(), error);
         }
     }
 

@@ -35,12 +35,15 @@ final class OffsetRequests {
     private static final long TIMEOUT_MS = 30_000;
 
     private final WorkerStorage storage;
+    private final SourceStorage sources;
     private final Admin admin;
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
 
-    OffsetRequests(WorkerStorage storage, Admin admin, ConfiguredPlugins plugins, Secrets secrets) {
+    OffsetRequests(
+            WorkerStorage storage, SourceStorage sources, Admin admin, ConfiguredPlugins plugins, Secrets secrets) {
         this.storage = storage;
+        this.sources = sources;
         this.admin = admin;
         this.plugins = plugins;
         this.secrets = secrets;
@@ -50,12 +53,18 @@ final class OffsetRequests {
         if (isSink(config)) {
             return showGroup(Clients.sinkGroup(connector, config));
         }
-        storage.log().readToEndNow(storage.offsets().topic());
+
         List<ConnectorOffsets.Entry> entries = new ArrayList<>();
-        storage.offsets()
-                .of(connector)
+        sourceOffsets(connector, config)
                 .forEach((partition, offset) -> entries.add(new ConnectorOffsets.Entry(partition, offset)));
         return new ConnectorOffsets(entries);
+    }
+
+    private Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> sourceOffsets(
+            String connector, Map<String, String> config) {
+        try (SourceOffsets offsets = sources.offsets(connector, config)) {
+            return offsets.all();
+        }
     }
 
     private boolean isSink(Map<String, String> config) {
@@ -107,8 +116,10 @@ final class OffsetRequests {
             String done) {
         boolean confirmed = ask(config, (plugin, resolved) -> ((SourceConnector) plugin)
                 .alterOffsets(resolved, new HashMap<>(changes)));
-        storage.offsets().writer(storage.log(), connector).write(changes);
-        storage.log().readToEndNow(storage.offsets().topic());
+        sources.fence(connector, config);
+        try (SourceOffsets offsets = sources.offsets(connector, config)) {
+            offsets.write(changes);
+        }
         return said(done, confirmed);
     }
 
@@ -191,9 +202,9 @@ final class OffsetRequests {
             committed(Clients.sinkGroup(connector, config)).keySet().forEach(partition -> all.put(partition, null));
             return changeSink(connector, config, all, "reset");
         }
-        storage.log().readToEndNow(storage.offsets().topic());
+        sources.fence(connector, config);
         Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> all = new LinkedHashMap<>();
-        storage.offsets().of(connector).keySet().forEach(partition -> all.put(partition, null));
+        sourceOffsets(connector, config).keySet().forEach(partition -> all.put(partition, null));
         return changeSource(connector, config, all, "reset");
     }
 

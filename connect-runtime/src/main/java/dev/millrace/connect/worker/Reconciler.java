@@ -1,354 +1,200 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.plan.ConnectorPlan;
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.Reconciliation;
-import dev.millrace.connect.plan.Reconciliation.Action;
 import dev.millrace.connect.plan.Reconciliation.RunningConnector;
 import dev.millrace.connect.plan.Reconciliation.RunningTask;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.storage.PlanStore;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops connectors and tasks until the running ones match the plan. Its thread never blocks: it requests stops,
- * and the other threads report their end. A thread that does not stop in time is abandoned.
+ * Starts and stops connectors and tasks until the running ones match this worker's part of the plan. Its thread never blocks: it requests
+ * stops, and the other threads report their end.
  */
-final class Reconciler implements TaskThread.Listener, ConnectorThread.Listener {
-
+final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
-    private static final long CHECK_INTERVAL_MS = 60_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
 
-    private final Supplier<PlanImage> plan;
-    private final TaskThread.Parts taskParts;
-    private final ConnectorThread.Host connectorHost;
+    private final PlanStore plan;
+    private final WorkerGroup group;
+    private final Launcher launcher;
     private final ConfigLeases leases;
     private final StatusListener statuses;
     private final InstantSource clock;
-    private final long stopTimeoutMs;
-
-    private final Map<TaskId, Entry<TaskThread>> tasks = new ConcurrentHashMap<>();
-    private final Map<String, Entry<ConnectorThread>> connectors = new ConcurrentHashMap<>();
-    private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
+    private final Map<WorkId, Supervisor> runs = new ConcurrentHashMap<>();
+    private final Queue<Broadcast.Restart> requests = new ConcurrentLinkedQueue<>();
     private final Signal signal = new Signal();
     private final Thread thread = new Thread(this::run, "connect-reconciler");
-    private volatile boolean changed = true;
+    private volatile boolean changed;
     private volatile boolean stopping;
 
-    /** A connector or task that runs, stops or has failed. Reconciler's thread only. */
-    private static final class Entry<M> {
-        private final M thread;
-        private volatile long deadlineMs = Long.MAX_VALUE;
-        private volatile boolean ended;
-
-        private Entry(M thread) {
-            this.thread = thread;
-        }
-
-        private boolean isStopping() {
-            return deadlineMs != Long.MAX_VALUE;
-        }
-
-        /** Returns whether the error stays visible after the worker has stopped. */
-        private boolean keepsFailure(boolean workerStops, RunState state) {
-            return workerStops && state == RunState.FAILED;
-        }
-    }
-
-    Reconciler(
-            Supplier<PlanImage> plan,
-            TaskThread.Parts taskParts,
-            ConnectorThread.Host connectorHost,
-            ConfigLeases leases,
-            StatusListener statuses,
-            InstantSource clock,
-            long stopTimeoutMs) {
+    Reconciler(PlanStore plan, WorkerGroup group, Launcher launcher, ConfigLeases leases, StatusListener statuses) {
         this.plan = plan;
-        this.taskParts = taskParts;
-        this.connectorHost = connectorHost;
+        this.group = group;
+        this.launcher = launcher;
         this.leases = leases;
         this.statuses = statuses;
-        this.clock = clock;
-        this.stopTimeoutMs = stopTimeoutMs;
+        this.clock = launcher.clock();
         this.thread.setDaemon(true);
     }
 
     void start() {
+        group.start(plan.image(), this::wake);
         thread.start();
     }
 
-    /** Called after each change of the plan. Any thread. */
+    /** Requests another pass. Any thread. */
     void wake() {
         changed = true;
         signal.raise();
     }
 
-    /** Restarts a task. Any thread. */
-    void restart(TaskId id) {
-        post(() -> {
-            Entry<TaskThread> entry = tasks.get(id);
-            if (entry != null) {
-                stopTask(id, entry);
-            }
-        });
-    }
-
-    /** Restarts a connector. Any thread. */
-    void restart(String connector) {
-        post(() -> {
-            Entry<ConnectorThread> entry = connectors.get(connector);
-            if (entry != null) {
-                stopConnector(connector, entry);
-            }
-        });
-    }
-
-    private void post(Runnable work) {
-        inbox.add(work);
+    /** Restarts the requested parts that run here. Any thread. */
+    void restart(Broadcast.Restart request) {
+        requests.add(request);
         wake();
     }
 
-    Collection<TaskThread> taskThreads() {
-        return tasks.values().stream().map(entry -> entry.thread).toList();
-    }
-
-    Collection<ConnectorThread> connectorThreads() {
-        return connectors.values().stream().map(entry -> entry.thread).toList();
-    }
-
-    @Nullable
-    TaskThread taskThread(TaskId id) {
-        Entry<TaskThread> entry = tasks.get(id);
-        return entry == null ? null : entry.thread;
-    }
-
-    @Nullable
-    ConnectorThread connectorThread(String name) {
-        Entry<ConnectorThread> entry = connectors.get(name);
-        return entry == null ? null : entry.thread;
-    }
-
-    @Override
-    public void stateChanged(TaskThread thread) {
-        if (!thread.isAbandoned()) {
-            statuses.note(thread);
-        }
-        wake(); // A value of its config may expire soon.
-    }
-
-    @Override
-    public void stateChanged(ConnectorThread thread) {
-        if (!thread.isAbandoned()) {
-            statuses.note(thread);
-        }
-        wake(); // As above.
-    }
-
-    @Override
-    public void ended(TaskThread thread) {
-        post(() -> {
-            Entry<TaskThread> entry = tasks.get(thread.id());
-            if (entry != null && entry.thread == thread) {
-                entry.ended = true;
-                if (entry.isStopping()) {
-                    removeTask(thread.id(), entry);
-                }
-            }
-        });
-    }
-
-    @Override
-    public void ended(ConnectorThread thread) {
-        post(() -> {
-            Entry<ConnectorThread> entry = connectors.get(thread.name());
-            if (entry != null && entry.thread == thread) {
-                entry.ended = true;
-                if (entry.isStopping()) {
-                    removeConnector(thread.name(), entry);
-                }
-            }
-        });
+    /** Returns the connectors and tasks that run, stop or have failed here. Any thread. */
+    Map<WorkId, Supervisor> runs() {
+        return Map.copyOf(runs);
     }
 
     private void run() {
-        while (!stopping || !tasks.isEmpty() || !connectors.isEmpty()) {
+        while (!stopping || !runs.isEmpty()) {
+            changed = false;
             try {
-                changed = false;
-                Runnable work;
-                while ((work = inbox.poll()) != null) {
-                    work.run();
-                }
-                leases.takeEnded().forEach(this::reload);
-                abandonLate();
-                Desired desired = desired();
-                Reconciliation.between(desired, runningConnectors(), runningTasks())
-                        .forEach(this::act);
-                if (!stopping) {
-                    statuses.forgetOthers(desired, tasks.keySet());
-                }
-                signal.await(untilNextDeadlineMs(), () -> changed);
+                reconcile(clock.millis());
+            } catch (RuntimeException | OutOfMemoryError e) { // A plugin may have filled the heap.
+                LOG.error("Could not start or stop connectors and tasks, will try again", e);
+            }
+            try {
+                signal.await(untilNextDeadlineMs(), () -> changed || (stopping && runs.isEmpty()));
             } catch (InterruptedException e) {
                 return;
-            } catch (RuntimeException e) {
-                LOG.error("What runs could not be brought into line, will try again", e);
             }
         }
     }
 
-    private Desired desired() {
-        return Desired.of(stopping ? PlanImage.EMPTY : plan.get(), Desired.Placement.ALL_HERE);
+    private void reconcile(long nowMs) {
+        Map<Supervisor, Long> offsets = new HashMap<>();
+        runs.forEach((id, run) -> offsets.put(run, plan.lastOffset(id.connector())));
+        for (String connector : leases.takeEnded()) {
+            LOG.info("Restarting, as a config provider's value expires: connector={}", connector);
+            requests.add(new Broadcast.Restart(connector, null, true, false));
+        }
+        for (Broadcast.Restart request = requests.poll(); request != null; request = requests.poll()) {
+            for (Supervisor run : runs.values()) {
+                if (request.covers(run.thread().work().id(), run.thread().failure() != null)) {
+                    run.stop(nowMs);
+                }
+            }
+        }
+        Map<WorkId, Integer> restarts = supervise(nowMs);
+        actions().forEach(action -> act(action, restarts, nowMs));
+        offsets.forEach(Supervisor::onReconciled);
+        statuses.onRuns(runs());
     }
 
-    private Map<String, RunningConnector> runningConnectors() {
-        Map<String, RunningConnector> running = new HashMap<>();
-        connectors.forEach((name, entry) -> running.put(
-                name,
-                new RunningConnector(entry.thread.plan().configRevision(), entry.thread.target(), entry.isStopping())));
-        return running;
+    /** Removes the runs that have left or are due for a restart. Returns the restart counts of the latter's successors. */
+    private Map<WorkId, Integer> supervise(long nowMs) {
+        Map<WorkId, Integer> restarts = new HashMap<>();
+        runs.forEach((id, run) -> {
+            boolean left = run.hasLeft();
+            run.check(nowMs).ifPresent(failure -> statuses.onFailure(run, failure));
+            if (left) {
+                runs.remove(id);
+            } else if (run.hasLeft()) {
+                changed = true;
+            } else if (run.isRestartDue(nowMs)) {
+                runs.remove(id);
+                restarts.put(id, run.restarts() + 1);
+            }
+        });
+        return restarts;
     }
 
-    private Map<TaskId, RunningTask> runningTasks() {
-        Map<TaskId, RunningTask> running = new HashMap<>();
-        tasks.forEach((id, entry) -> running.put(
-                id,
-                new RunningTask(
-                        entry.thread.task().plan().tasksRevision(), entry.thread.pauseWanted(), entry.isStopping())));
-        return running;
+    private List<Reconciliation.Action> actions() {
+        Map<String, RunningConnector> connectors = new HashMap<>();
+        Map<TaskId, RunningTask> tasks = new HashMap<>();
+        Set<Work> running = new HashSet<>();
+        runs.forEach((id, run) -> {
+            running.add(run.thread().work());
+            if (run.thread() instanceof TaskThread task) {
+                tasks.put(task.id(), new RunningTask(task.plan().tasksRevision(), task.pauseWanted(), run.isLeaving()));
+            } else if (run.thread() instanceof ConnectorThread connector) {
+                connectors.put(
+                        id.connector(),
+                        new RunningConnector(connector.plan().configRevision(), connector.target(), run.isLeaving()));
+            }
+        });
+        PlanImage image = plan.image();
+        Set<Work> runnable = stopping ? Set.of() : group.claim(image, running);
+        return Reconciliation.between(Desired.of(image, Desired.Placement.of(runnable)), connectors, tasks);
     }
 
-    private void act(Action action) {
-        LOG.debug("{}", action.getClass().getSimpleName());
+    private void act(Reconciliation.Action action, Map<WorkId, Integer> restarts, long nowMs) {
         if (action instanceof Reconciliation.StopTask stop) {
-            Entry<TaskThread> entry = tasks.get(stop.task());
-            if (entry != null) {
-                stopTask(stop.task(), entry);
-            }
+            stop(WorkId.of(stop.task()), nowMs);
         } else if (action instanceof Reconciliation.StopConnector stop) {
-            Entry<ConnectorThread> entry = connectors.get(stop.connector());
-            if (entry != null) {
-                stopConnector(stop.connector(), entry);
-            }
+            stop(WorkId.of(stop.connector()), nowMs);
         } else if (action instanceof Reconciliation.StartConnector start) {
-            startConnector(start.plan());
-        } else if (action instanceof Reconciliation.MoveConnector move) {
-            Entry<ConnectorThread> entry = connectors.get(move.connector());
-            if (entry != null) {
-                entry.thread.moveTo(move.target());
-            }
+            WorkId id = WorkId.of(start.plan().name());
+            runs.put(id, launcher.start(start.plan(), restarts.getOrDefault(id, 0), this::wake));
         } else if (action instanceof Reconciliation.StartTask start) {
-            startTask(start.task());
+            WorkId id = WorkId.of(start.task().id());
+            runs.put(id, launcher.start(start.task(), restarts.getOrDefault(id, 0), this::wake));
+        } else if (action instanceof Reconciliation.MoveConnector move) {
+            move(WorkId.of(move.connector()), move.target(), nowMs);
         } else if (action instanceof Reconciliation.PauseTask pause) {
-            Entry<TaskThread> entry = tasks.get(pause.task());
-            if (entry != null) {
-                entry.thread.pause(pause.paused());
-            }
+            ((TaskThread) runOf(WorkId.of(pause.task())).thread()).pause(pause.paused());
         }
     }
 
-    private void startTask(Desired.Task task) {
-        TaskThread thread = new TaskThread(task, taskParts, clock, this);
-        tasks.put(task.id(), new Entry<>(thread));
-        thread.start();
-    }
-
-    private void startConnector(ConnectorPlan connector) {
-        ConnectorThread thread = new ConnectorThread(connector, connectorHost, this);
-        connectors.put(connector.name(), new Entry<>(thread));
-        thread.start();
-    }
-
-    private void stopTask(TaskId id, Entry<TaskThread> entry) {
-        if (entry.ended) {
-            removeTask(id, entry);
-        } else if (!entry.isStopping()) {
-            entry.deadlineMs = clock.millis() + stopTimeoutMs;
-            entry.thread.stop();
+    /** A connector that has failed or hangs in its start can't follow, so a new one takes its place. */
+    private void move(WorkId id, TargetState target, long nowMs) {
+        var connector = (ConnectorThread) runOf(id).thread();
+        if (connector.state() == RunState.FAILED
+                || (connector.state() == RunState.UNASSIGNED && target == TargetState.STOPPED)) {
+            stop(id, nowMs);
+        } else {
+            connector.moveTo(target);
         }
     }
 
-    private void stopConnector(String name, Entry<ConnectorThread> entry) {
-        if (entry.ended) {
-            removeConnector(name, entry);
-        } else if (!entry.isStopping()) {
-            entry.deadlineMs = clock.millis() + stopTimeoutMs;
-            entry.thread.stop();
-        }
+    private void stop(WorkId id, long nowMs) {
+        runOf(id).stop(nowMs);
+        changed = true; // The thread may be over already.
     }
 
-    private void removeTask(TaskId id, Entry<TaskThread> entry) {
-        tasks.remove(id);
-        changed = true;
-        ConnectorPlan connector = plan.get().connector(id.connector());
-        boolean comesBack = connector != null
-                && connector.target() != TargetState.STOPPED
-                && id.task() < connector.taskConfigs().size();
-        if (comesBack && !entry.keepsFailure(stopping, entry.thread.state())) {
-            statuses.unassign(entry.thread);
-        }
-    }
-
-    private void removeConnector(String name, Entry<ConnectorThread> entry) {
-        connectors.remove(name);
-        changed = true;
-        if (plan.get().connector(name) != null && !entry.keepsFailure(stopping, entry.thread.state())) {
-            statuses.unassign(entry.thread);
-        }
-    }
-
-    /** Restarts a connector and its tasks, so that they resolve their configs again. */
-    private void reload(String connector) {
-        Entry<ConnectorThread> running = connectors.get(connector);
-        if (stopping || running == null || running.thread.target() == TargetState.STOPPED) {
-            return;
-        }
-        LOG.info("Restarting, as a config provider's value expires: connector={}", connector);
-        stopConnector(connector, running);
-        tasks.forEach((id, entry) -> {
-            if (id.connector().equals(connector)) {
-                stopTask(id, entry);
-            }
-        });
-    }
-
-    private void abandonLate() {
-        long nowMs = clock.millis();
-        tasks.forEach((id, entry) -> {
-            if (nowMs >= entry.deadlineMs) {
-                LOG.error("Task did not stop within {} ms and is abandoned: task={}", stopTimeoutMs, id);
-                entry.thread.abandon();
-                removeTask(id, entry);
-            }
-        });
-        connectors.forEach((name, entry) -> {
-            if (nowMs >= entry.deadlineMs) {
-                LOG.error("Connector did not stop within {} ms and is abandoned: connector={}", stopTimeoutMs, name);
-                entry.thread.abandon();
-                removeConnector(name, entry);
-            }
-        });
+    private Supervisor runOf(WorkId id) {
+        return requireNonNull(runs.get(id));
     }
 
     private long untilNextDeadlineMs() {
-        long next = leases.nextEndMs();
-        for (Entry<TaskThread> entry : tasks.values()) {
-            next = Math.min(next, entry.deadlineMs);
-        }
-        for (Entry<ConnectorThread> entry : connectors.values()) {
-            next = Math.min(next, entry.deadlineMs);
-        }
-        return Math.max(1, Math.min(CHECK_INTERVAL_MS, next - clock.millis()));
+        long nextMs =
+                runs.values().stream().mapToLong(Supervisor::nextDeadlineMs).reduce(leases.nextEndMs(), Math::min);
+        return Math.max(1, Math.min(CHECK_INTERVAL_MS, nextMs - clock.millis()));
     }
 
     /** Stops everything, and waits until it has stopped or is abandoned. */
@@ -356,7 +202,7 @@ final class Reconciler implements TaskThread.Listener, ConnectorThread.Listener 
         stopping = true;
         wake();
         try {
-            thread.join(stopTimeoutMs + 1_000);
+            thread.join(launcher.config().taskShutdownTimeoutMs() + 1_000);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

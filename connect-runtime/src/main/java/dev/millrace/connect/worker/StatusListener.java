@@ -1,22 +1,12 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.plan.Desired;
-import dev.millrace.connect.plan.TaskId;
-import java.util.Set;
+import dev.millrace.connect.plan.WorkId;
+import java.util.Map;
 
-/** Publishes the states of connectors and tasks. No method blocks. */
+/** Receives the reconciler's results on its thread. No method blocks. */
 interface StatusListener {
+    /** Called after each pass, with all connectors and tasks of this worker. */
+    void onRuns(Map<WorkId, Supervisor> runs);
 
-    /** Called when the state of a task has changed. */
-    void note(TaskThread task);
-
-    void note(ConnectorThread connector);
-
-    /** Called when a task has ended and will run again later. */
-    void unassign(TaskThread task);
-
-    void unassign(ConnectorThread connector);
-
-    /** Removes the states of connectors and tasks that are neither planned nor running. */
-    void forgetOthers(Desired desired, Set<TaskId> running);
+    void onFailure(Supervisor run, Throwable failure);
 }

@@ -25,7 +25,6 @@ import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
 import java.time.Duration;
@@ -43,7 +42,6 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Metrics;
@@ -54,7 +52,6 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds tasks from their configs: plugins, clients, error policy, delivery. Runs on the task's own thread, with the class
@@ -70,7 +67,7 @@ final class TaskFactory implements TaskThread.Parts {
     private final Clients clients;
     private final Admin admin;
     private final StorageLog log;
-    private final OffsetStore offsets;
+    private final WorkerStorage storage;
     private final StatusStore statuses;
     private final OffsetCommitter committer;
     private final Metrics metrics;
@@ -92,7 +89,7 @@ final class TaskFactory implements TaskThread.Parts {
         this.clients = clients;
         this.admin = admin;
         this.log = storage.log();
-        this.offsets = storage.offsets();
+        this.storage = storage;
         this.statuses = storage.statuses();
         this.committer = committer;
         this.metrics = metrics;
@@ -104,7 +101,7 @@ final class TaskFactory implements TaskThread.Parts {
         List<AutoCloseable> held = new ArrayList<>();
         try {
             return new TaskWithResources(assemble(task, thread, held), held);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             TaskWithResources.closeAll(held);
             throw e;
         }
@@ -151,15 +148,14 @@ final class TaskFactory implements TaskThread.Parts {
         Converters converters = plugins.converters(connectorConfig);
         boolean exactlyOnce = config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED;
         TransactionRequests requests = new TransactionRequests();
-        SourceDelivery delivery =
-                exactlyOnce ? exactlyOnce(settings, owner, requests, held) : atLeastOnce(settings, owner, held);
+        SourceOffsets offsets = held(held, new SourceOffsets(config, storage, clients, owner));
+        SourceDelivery delivery = exactlyOnce
+                ? exactlyOnce(settings, owner, offsets, requests, held)
+                : atLeastOnce(settings, owner, offsets, held);
         thread.onAbandon(delivery::abandon);
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
-        SourceContext context = new SourceContext(
-                taskConfig,
-                offsets.reader(log, owner.task().connector()),
-                asked ? requests : null,
-                pluginMetrics(owner.task(), held));
+        SourceContext context =
+                new SourceContext(taskConfig, offsets, asked ? requests : null, pluginMetrics(owner.task(), held));
         thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings,
@@ -169,7 +165,11 @@ final class TaskFactory implements TaskThread.Parts {
                 topicEnsurer(owner, thread, held),
                 topicsInUse(owner.task()));
         try {
-            delivery.prepare();
+            if (exactlyOnce) {
+                new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
+            } else {
+                delivery.prepare();
+            }
             task.initialize(context);
             task.start(taskConfig);
         } catch (RuntimeException e) {
@@ -187,37 +187,30 @@ final class TaskFactory implements TaskThread.Parts {
         }
     }
 
-    private SourceDelivery atLeastOnce(SourceTaskSettings settings, Clients.Owner owner, List<AutoCloseable> held) {
+    private SourceDelivery atLeastOnce(
+            SourceTaskSettings settings, Clients.Owner owner, SourceOffsets offsets, List<AutoCloseable> held) {
         return new AtLeastOnceDelivery(
                 settings,
                 held(held, clients.sourceProducer(owner)),
-                offsets.writer(log, owner.task().connector()),
+                offsets,
                 committer,
                 Duration.ofMillis(config.taskShutdownTimeoutMs()));
     }
 
     private SourceDelivery exactlyOnce(
-            SourceTaskSettings settings, Clients.Owner owner, TransactionRequests requests, List<AutoCloseable> held) {
-        String connector = owner.task().connector();
+            SourceTaskSettings settings,
+            Clients.Owner owner,
+            SourceOffsets offsets,
+            TransactionRequests requests,
+            List<AutoCloseable> held) {
+
         TransactionBoundary boundary = boundary(owner.config());
         long longestMs = boundary instanceof TransactionBoundary.Interval interval ? interval.intervalMs() : 0;
         int timeoutMs = (int) Math.min(Integer.MAX_VALUE, TRANSACTION_TIMEOUT_MS_MIN + longestMs);
         return new ExactlyOnceDelivery(
                 settings,
                 held(held, clients.transactionalProducer(owner, timeoutMs)),
-                new ExactlyOnceDelivery.OffsetTopic() {
-                    @Override
-                    public String name() {
-                        return offsets.topic();
-                    }
-
-                    @Override
-                    public ProducerRecord<byte[], byte[]> record(
-                            @Nullable Map<String, ?> partition, @Nullable Map<String, ?> offset) {
-                        return new ProducerRecord<>(
-                                offsets.topic(), offsets.key(connector, partition), offsets.value(connector, offset));
-                    }
-                },
+                offsets,
                 boundary,
                 requests,
                 Duration.ofMillis(config.taskShutdownTimeoutMs()));

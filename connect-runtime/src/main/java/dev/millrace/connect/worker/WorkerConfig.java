@@ -1,6 +1,8 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.connect.worker.group.GroupSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +49,7 @@ public final class WorkerConfig {
     private static final String JSON = "org.apache.kafka.connect.json.JsonConverter";
     private static final String SIMPLE_HEADERS = "org.apache.kafka.connect.storage.SimpleHeaderConverter";
 
-    private static final ConfigDef DEFINITION = new ConfigDef()
+    private static final ConfigDef OWN = new ConfigDef()
             .define(BOOTSTRAP_SERVERS, ConfigDef.Type.LIST, Importance.HIGH, "Addresses of brokers of the cluster.")
             .define(
                     GROUP_ID,
@@ -205,6 +207,8 @@ public final class WorkerConfig {
                     Importance.LOW,
                     "Port in this worker's id. Default: the port of the REST listener.");
 
+    private static final ConfigDef DEFINITION = RestartPolicy.define(GroupSettings.define(new ConfigDef(OWN)));
+
     /** Settings of Kafka Connect without effect here. They are accepted, so that its files can be used. */
     private static final Set<String> UNUSED = Set.of(
             "listeners",
@@ -215,9 +219,6 @@ public final class WorkerConfig {
             "access.control.allow.methods",
             "response.http.headers.config",
             "ssl.client.auth",
-            "session.timeout.ms",
-            "rebalance.timeout.ms",
-            "heartbeat.interval.ms",
             "worker.sync.timeout.ms",
             "worker.unsync.backoff.ms",
             "connect.protocol",
@@ -253,9 +254,11 @@ public final class WorkerConfig {
     private static final Set<String> OWN_CLIENT_KEYS = Set.of(GROUP_ID, "client.id", "transactional.id");
 
     private final AbstractConfig parsed;
+    private final GroupSettings group;
 
     private WorkerConfig(AbstractConfig parsed) {
         this.parsed = parsed;
+        this.group = GroupSettings.of(parsed);
     }
 
     /**
@@ -307,6 +310,10 @@ public final class WorkerConfig {
 
     public String groupId() {
         return parsed.getString(GROUP_ID);
+    }
+
+    GroupSettings group() {
+        return group;
     }
 
     public String keyConverter() {

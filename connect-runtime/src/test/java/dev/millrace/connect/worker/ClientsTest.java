@@ -113,7 +113,16 @@ class ClientsTest {
         }
 
         @Test
-        void are_members_of_their_own_for_each_task_and_worker() {
+        void are_the_same_member_on_any_worker_of_a_group() {
+            Object here = sinkSetting("group.instance.id");
+            worker.put("rest.advertised.port", "8084");
+
+            assertThat(sinkSetting("group.instance.id")).isEqualTo(here);
+        }
+
+        @Test
+        void are_members_of_their_own_for_each_task_and_worker_without_a_group() {
+            worker.put("group.enable", "false");
             Object one = sinkSetting("group.instance.id");
             Object otherTask = clients().sinkConsumerSettings(sink("lines", 1)).get("group.instance.id");
             worker.put("rest.advertised.port", "8084");

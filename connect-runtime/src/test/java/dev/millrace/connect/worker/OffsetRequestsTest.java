@@ -3,9 +3,12 @@ package dev.millrace.connect.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.builtin.AllConnectorClientConfigOverridePolicy;
 import dev.millrace.connect.doubles.CountingSourceConnector;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
@@ -43,15 +46,25 @@ class OffsetRequestsTest {
         OffsetStore offsets = new OffsetStore("offsets", Duration.ofSeconds(5));
         try (StorageLog log = new StorageLog(consumer, producer, Map.of("offsets", offsets))) {
             log.start(Map.of("offsets", 1));
-            OffsetRequests requests = new OffsetRequests(
-                    new WorkerStorage(
-                            log, new PlanStore("configs", () -> {}), offsets, new StatusStore("status", "here:8083")),
+            var worker = WorkerConfig.of(Map.of("bootstrap.servers", "localhost:9092"));
+            var storage = new WorkerStorage(
+                    log,
+                    new PlanStore("configs", () -> {}),
+                    offsets,
+                    new StatusStore("status", "here:8083"),
+                    new ActivityStore(null),
+                    ConfigWriter.direct(log, "configs"));
+            var plugins = new ConfiguredPlugins(
+                    worker,
+                    Plugins.discover(List.of(), "service_load", getClass().getClassLoader()));
+            var secrets = new Secrets(Map.of("vault", new ExpiringProvider()));
+            var clients = new Clients(worker, new AllConnectorClientConfigOverridePolicy());
+            var requests = new OffsetRequests(
+                    storage,
+                    new SourceStorage(worker, storage, clients, NO_ADMIN, plugins, secrets),
                     NO_ADMIN,
-                    new ConfiguredPlugins(
-                            WorkerConfig.of(Map.of("bootstrap.servers", "localhost:9092")),
-                            Plugins.discover(
-                                    List.of(), "service_load", getClass().getClassLoader())),
-                    new Secrets(Map.of("vault", new ExpiringProvider())));
+                    plugins,
+                    secrets);
             return requests.alter("numbers", config, new ObjectMapper().readValue(json, ConnectorOffsets.class));
         }
     }

@@ -3,23 +3,26 @@ package dev.millrace.connect.worker;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connect.plan.ConnectorPlan;
-import dev.millrace.connect.plan.Desired;
-import dev.millrace.connect.plan.PlanImage;
-import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.PlanEvent;
+import dev.millrace.connect.plan.PlanRecords;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.group.SoleWorker;
+import dev.millrace.connect.worker.storage.PlanStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.junit.jupiter.api.AfterEach;
@@ -32,8 +35,6 @@ class ReconcilerTest {
             "name", "rows",
             "connector.class", "dev.millrace.connect.doubles.MemorySinkConnector",
             "password", "${vault:3600000:password}");
-    private static final ConnectorPlan PLAN =
-            new ConnectorPlan("rows", CONFIG, 1, TargetState.RUNNING, List.of(CONFIG), 1, CONFIG, null);
 
     private final AtomicLong nowMs = new AtomicLong(1_000_000);
     private final ConfigLeases leases = new ConfigLeases(
@@ -68,12 +69,12 @@ class ReconcilerTest {
         }
 
         @Override
-        public OffsetStorageReader offsets(String connector) {
+        public OffsetStorageReader offsets(ConnectorPlan connector, List<AutoCloseable> held) {
             throw new UnsupportedOperationException("A sink has no source offsets");
         }
 
         @Override
-        public PluginMetrics metrics(String connector) {
+        public PluginMetrics metrics(String connector, List<AutoCloseable> held) {
             return new PluginMetricsImpl(new Metrics(), Map.of());
         }
 
@@ -87,34 +88,36 @@ class ReconcilerTest {
 
     private static final class NoNotes implements StatusListener {
         @Override
-        public void note(TaskThread task) {}
+        public void onRuns(Map<WorkId, Supervisor> runs) {}
 
         @Override
-        public void note(ConnectorThread connector) {}
-
-        @Override
-        public void unassign(TaskThread task) {}
-
-        @Override
-        public void unassign(ConnectorThread connector) {}
-
-        @Override
-        public void forgetOthers(Desired desired, Set<TaskId> running) {}
+        public void onFailure(Supervisor run, Throwable failure) {}
     }
 
     @BeforeEach
     void start() {
+        var plan = new PlanStore("configs", () -> {});
+        long offset = 0;
+        for (PlanEvent event : List.of(
+                new PlanEvent.ConnectorConfigured("rows", CONFIG),
+                new PlanEvent.TaskConfigured(new TaskId("rows", 0), CONFIG),
+                new PlanEvent.TasksCommitted("rows", 1))) {
+            PlanRecords.Entry entry = PlanRecords.encode(event);
+            plan.read(new ConsumerRecord<>("configs", 0, offset++, Utils.utf8(entry.key()), entry.value()));
+        }
         reconciler = new Reconciler(
-                () -> new PlanImage(Map.of("rows", PLAN)),
-                (task, thread) -> {
-                    taskStarts.incrementAndGet();
-                    return idle;
-                },
-                new Host(),
+                plan,
+                new SoleWorker("here"),
+                new Launcher(
+                        WorkerConfig.of(Map.of("bootstrap.servers", "localhost:9092")),
+                        new Host(),
+                        (task, thread) -> {
+                            taskStarts.incrementAndGet();
+                            return idle;
+                        },
+                        () -> Instant.ofEpochMilli(nowMs.get())),
                 leases,
-                new NoNotes(),
-                () -> Instant.ofEpochMilli(nowMs.get()),
-                5_000);
+                new NoNotes());
         reconciler.start();
     }
 

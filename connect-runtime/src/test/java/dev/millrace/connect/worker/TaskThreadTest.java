@@ -38,15 +38,7 @@ class TaskThreadTest {
         }
 
         @Override
-        public void close(boolean failed) {}
-    };
-
-    private final TaskThread.Listener listener = new TaskThread.Listener() {
-        @Override
-        public void stateChanged(TaskThread thread) {}
-
-        @Override
-        public void ended(TaskThread thread) {
+        public void close(boolean failed) {
             ended.countDown();
         }
     };
@@ -57,7 +49,7 @@ class TaskThreadTest {
                 new Desired.Task(new TaskId("rows", 0), CONFIG, plan),
                 (task, thread) -> slow,
                 InstantSource.system(),
-                listener);
+                () -> {});
     }
 
     @Test

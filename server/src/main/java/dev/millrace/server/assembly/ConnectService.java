@@ -1,7 +1,12 @@
 package dev.millrace.server.assembly;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.group.GroupSettings;
+import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import jakarta.annotation.Priority;
@@ -10,24 +15,29 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the Connect worker if the process has that role. A worker keeps several clients busy, so it starts only when it is
- * needed: at once if the cluster has connectors, otherwise with the first request.
+ * Runs the Connect worker if the process has that role. A worker keeps several clients busy, so a standalone node without connectors starts
+ * it with the first request.
  */
 @Singleton
 class ConnectService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectService.class);
 
+    private static final long RETRY_MS = 5_000;
+
     private final ServerConfig settings;
     private final BrokerService broker;
     private @Nullable ConnectWorker worker;
+    private @Nullable HttpListener listener;
     private boolean started;
-    private boolean stopped;
+    private volatile boolean stopped;
 
     @Inject
     ConnectService(ServerConfig settings, BrokerService broker) {
@@ -35,35 +45,56 @@ class ConnectService {
         this.broker = broker;
     }
 
+    /** Receives the address of the REST API before the start. It gives the worker its id. */
+    void onBound(HttpListener bound) {
+        listener = bound;
+    }
+
     void start(@Observes @Priority(Starting.CONNECT) Starting starting) {
         if (!settings.has(Role.CONNECT)) {
             return;
         }
-        WorkerConfig workerConfig = workerConfig(settings, broker.bootstrapServers());
+        HttpListener bound = requireNonNull(listener);
+        Map<String, String> connect = workerSettings(settings, broker.bootstrapServers());
+        connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
+        connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
+        WorkerConfig workerConfig = WorkerConfig.of(connect);
         worker = new ConnectWorker(workerConfig);
-        if (broker.hasTopic(workerConfig.configTopic().name())) {
+        if (mayHavePeers() || broker.hasTopic(workerConfig.configTopic().name())) {
             var resume = new Thread(this::resume, "connect-resume");
             resume.setDaemon(true);
             resume.start();
         }
     }
 
+    private boolean mayHavePeers() {
+        return !"false".equalsIgnoreCase(settings.connect().get(GroupSettings.ENABLE))
+                && (!settings.has(Role.BROKER)
+                        || BrokerConfig.parse(settings.broker()).describesCluster());
+    }
+
     static WorkerConfig workerConfig(ServerConfig settings, String bootstrapServers) {
+        return WorkerConfig.of(workerSettings(settings, bootstrapServers));
+    }
+
+    private static Map<String, String> workerSettings(ServerConfig settings, String bootstrapServers) {
         Map<String, String> connect = new HashMap<>(settings.connect());
         connect.putIfAbsent(WorkerConfig.BOOTSTRAP_SERVERS, bootstrapServers);
         connect.putIfAbsent(WorkerConfig.PLUGIN_PATH, System.getProperty("millrace.plugin.path", ""));
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
-        return WorkerConfig.of(connect);
+        return connect;
     }
 
-    /** Starts the worker if the cluster has connectors from an earlier run. */
+    /** Starts the worker without a request. The brokers may start later than this process. */
     private void resume() {
-        try {
-            worker();
-        } catch (RuntimeException | Error e) { // The search for plugins can cause an Error, when one lacks a class.
-            LOG.error(
-                    "The Connect worker could not take up its connectors; a request to it tries again. error={}",
-                    e.toString());
+        while (!stopped) {
+            try {
+                worker();
+                return;
+            } catch (RuntimeException | Error e) { // The search for plugins can cause an Error, when one lacks a class.
+                LOG.error("The Connect worker could not start, will try again: error={}", e.toString());
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+            }
         }
     }
 
@@ -93,7 +124,8 @@ class ConnectService {
         return here;
     }
 
-    synchronized void stop(@Observes @Priority(Stopping.CONNECT) Stopping stopping) {
+    /** Does not wait for a start, which takes long without the brokers. */
+    void stop(@Observes @Priority(Stopping.CONNECT) Stopping stopping) {
         stopped = true;
         if (worker != null) {
             worker.close();

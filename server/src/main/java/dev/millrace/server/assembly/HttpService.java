@@ -39,6 +39,7 @@ class HttpService {
         if (settings.has(Role.CONNECT)) {
             HttpListener listener = HttpListener.parse(listeners);
             http = HttpServer.bind(listener, AllowedHosts.of(settings, listener));
+            connect.onBound(HttpListener.parse(http.address()));
         }
     }
 

@@ -61,14 +61,13 @@ public final class MillraceServer implements AutoCloseable {
         }
     }
 
-    /** Leaves out the Connect worker in a cluster: the workers of several nodes would each run every connector. */
+    /** Leaves out the Connect worker in a cluster: its brokers should share their heap with plugins only on request. */
     static ServerConfig withDefaultRoles(ServerConfig settings) {
         if (settings.setsRoles() || !BrokerConfig.parse(settings.broker()).describesCluster()) {
             return settings;
         }
         LoggerFactory.getLogger(MillraceServer.class)
-                .info(
-                        "This node of a cluster runs no connectors: add connect to process.roles on one node to run them");
+                .info("This node of a cluster runs no connectors: add connect to process.roles to run them");
         return settings.withRoles("broker,controller");
     }
 

@@ -28,6 +28,11 @@ final class RunServerConfig {
         }
         String group = "millrace-" + part.whole().name();
         settings.put("connect.group.id", group);
+        // A run watches its tasks in this process, and ends at a failure. Its worker's id is the same after a crash.
+        settings.put("connect.group.enable", "false");
+        settings.put("connect.auto.restart.max.attempts", "0");
+        settings.put("connect.rest.advertised.host.name", "127.0.0.1");
+        settings.put("connect.rest.advertised.port", "8083");
         String configTopic = part.configTopic(group);
         Topics.requireValid("--only", configTopic); // The worker's topics then contain the names of the connectors.
         settings.put("connect.config.storage.topic", configTopic);

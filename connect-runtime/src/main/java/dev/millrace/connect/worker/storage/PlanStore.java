@@ -1,5 +1,9 @@
 package dev.millrace.connect.worker.storage;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.plan.Broadcast;
+import dev.millrace.connect.plan.BroadcastRecords;
 import dev.millrace.connect.plan.Plan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.PlanEvent;
@@ -7,16 +11,14 @@ import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.PlanRecords;
 import dev.millrace.connect.statemachine.Decision;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The plan in the config topic. Commands run one at a time: each is decided, written and read back before the next. Only
@@ -24,12 +26,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class PlanStore implements StorageLog.Reader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PlanStore.class);
-
     private final String topic;
     private final Runnable onChange;
     private final Plan plan = new Plan();
     private volatile PlanImage image = PlanImage.EMPTY;
+    private final List<Consumer<Broadcast>> listeners = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> lastOffsets = new ConcurrentHashMap<>();
     private final Object oneCommand = new Object();
 
     /**
@@ -51,14 +53,29 @@ public final class PlanStore implements StorageLog.Reader {
         String key = new String(record.key(), StandardCharsets.UTF_8);
         var event = PlanRecords.decode(key, record.value());
         if (event.isEmpty()) {
-            LOG.debug("Config record of no concern: key={} offset={}", key, record.offset());
+            BroadcastRecords.decode(key, record.value()).ifPresent(broadcast -> {
+                listeners.forEach(listener -> listener.accept(broadcast));
+                if (broadcast instanceof Broadcast.Restart restart) {
+                    onRead(restart.connector(), record.offset());
+                }
+            });
             return;
         }
         synchronized (plan) {
-            plan.apply(event.get());
+            plan.apply(event.get(), record.offset());
             image = plan.image();
         }
+        onRead(event.get().connector(), record.offset());
+    }
+
+    private void onRead(String connector, long offset) {
+        lastOffsets.put(connector, offset);
         onChange.run();
+    }
+
+    /** Returns the offset of the last record about a connector. The image and the listeners have that record already. */
+    public long lastOffset(String connector) {
+        return lastOffsets.getOrDefault(connector, -1L);
     }
 
     /**
@@ -67,41 +84,35 @@ public final class PlanStore implements StorageLog.Reader {
      * @return the decision
      * @throws ConnectException when the topic could not be written or read back
      */
-    public Decision<PlanEvent> execute(StorageLog log, PlanCommand command) {
+    public Decision<PlanEvent> execute(ConfigWriter writer, PlanCommand command) {
+        var last = new AtomicReference<Decision<PlanEvent>>();
         synchronized (oneCommand) {
-            Decision<PlanEvent> decision;
-            synchronized (plan) {
-                decision = plan.decide(command);
-            }
-            if (decision instanceof Decision.Happens<PlanEvent> happens
-                    && !happens.events().isEmpty()) {
-                write(log, happens.events());
-                log.readToEndNow(topic);
-            }
-            return decision;
+            writer.write(() -> {
+                synchronized (plan) {
+                    last.set(plan.decide(command));
+                }
+                return last.get() instanceof Decision.Happens<PlanEvent> happens
+                        ? happens.events().stream().map(PlanRecords::encode).toList()
+                        : List.of();
+            });
+        }
+        return requireNonNull(last.get());
+    }
+
+    /** Runs a command without a transaction. */
+    public Decision<PlanEvent> execute(StorageLog log, PlanCommand command) {
+        return execute(ConfigWriter.direct(log, topic), command);
+    }
+
+    /** Sends a request to all running workers. This worker has received it when the method returns. */
+    public void broadcast(ConfigWriter writer, Broadcast broadcast) {
+        synchronized (oneCommand) {
+            writer.write(() -> List.of(BroadcastRecords.encode(broadcast)));
         }
     }
 
-    private void write(StorageLog log, List<PlanEvent> events) {
-        List<Future<?>> writes = new ArrayList<>();
-        for (PlanEvent event : events) {
-            PlanRecords.Entry entry = PlanRecords.encode(event);
-            writes.add(log.append(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value()));
-        }
-        for (Future<?> write : writes) {
-            try {
-                write.get(StorageLog.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (ExecutionException e) {
-                throw new ConnectException("Could not write to topic " + topic + ": " + e.getMessage(), e);
-            } catch (TimeoutException e) {
-                throw new ConnectException(
-                        "Could not write to topic " + topic + ": no answer for " + StorageLog.TIMEOUT.toSeconds()
-                                + " s",
-                        e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ConnectException("Interrupted while topic " + topic + " was written", e);
-            }
-        }
+    /** Passes later broadcasts to a listener, on the log's thread. It must not block. */
+    public void listen(Consumer<Broadcast> listener) {
+        listeners.add(listener);
     }
 }

@@ -5,16 +5,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.RunState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +38,7 @@ public final class StatusStore implements StorageLog.Reader {
     private static final String TOPIC_OF = ":connector-";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** States of an older generation of the worker group are overwritten. A single worker always has the first. */
+    /** The generation of a worker without a group. */
     private static final int GENERATION = 1;
 
     private final String topic;
@@ -61,6 +65,18 @@ public final class StatusStore implements StorageLog.Reader {
 
     public @Nullable Status connector(String name) {
         return connectors.get(name);
+    }
+
+    public @Nullable Status of(WorkId id) {
+        return id.namesTask() ? tasks.get(id.taskId()) : connectors.get(id.connector());
+    }
+
+    /** Returns all connectors and tasks that have a state. */
+    public List<WorkId> ids() {
+        return Stream.concat(
+                        connectors.keySet().stream().map(WorkId::of),
+                        tasks.keySet().stream().map(WorkId::of))
+                .toList();
     }
 
     /** Returns all connectors that have a state. */
@@ -93,11 +109,17 @@ public final class StatusStore implements StorageLog.Reader {
 
     public void put(
             StorageLog log, String connector, RunState state, @Nullable String trace, @Nullable String version) {
-        append(log, CONNECTOR + connector, encode(state, trace, version));
+        put(log, WorkId.of(connector), new Status(state, workerId, trace, version), GENERATION);
     }
 
     public void put(StorageLog log, TaskId task, RunState state, @Nullable String trace, @Nullable String version) {
-        append(log, TASK + task, encode(state, trace, version));
+        put(log, WorkId.of(task), new Status(state, workerId, trace, version), GENERATION);
+    }
+
+    /** Writes a state, and logs a failure. */
+    public CompletableFuture<?> put(StorageLog log, WorkId id, Status status, int generation) {
+        return append(
+                log, id.namesTask() ? TASK + id.taskId() : CONNECTOR + id.connector(), encode(status, generation));
     }
 
     public void putTopic(StorageLog log, TaskId task, String used, long nowMs) {
@@ -108,6 +130,14 @@ public final class StatusStore implements StorageLog.Reader {
                 .put("task", task.task())
                 .put("discoverTimestamp", nowMs);
         append(log, TOPIC + used + TOPIC_OF + task.connector(), write(value));
+    }
+
+    public void remove(StorageLog log, WorkId id) {
+        if (id.namesTask()) {
+            remove(log, id.taskId());
+        } else {
+            remove(log, id.connector());
+        }
     }
 
     public void remove(StorageLog log, TaskId task) {
@@ -125,13 +155,13 @@ public final class StatusStore implements StorageLog.Reader {
         }
     }
 
-    private byte[] encode(RunState state, @Nullable String trace, @Nullable String version) {
+    private static byte[] encode(Status status, int generation) {
         return write(JSON.createObjectNode()
-                .put("state", state.name())
-                .put("trace", trace)
-                .put("worker_id", workerId)
-                .put("generation", GENERATION)
-                .put("version", version));
+                .put("state", status.state().name())
+                .put("trace", status.trace())
+                .put("worker_id", status.workerId())
+                .put("generation", generation)
+                .put("version", status.version()));
     }
 
     private static byte[] write(ObjectNode value) {
@@ -142,8 +172,8 @@ public final class StatusStore implements StorageLog.Reader {
         }
     }
 
-    private void append(StorageLog log, String key, byte @Nullable [] value) {
-        log.append(topic, key.getBytes(StandardCharsets.UTF_8), value).whenComplete((metadata, error) -> {
+    private CompletableFuture<?> append(StorageLog log, String key, byte @Nullable [] value) {
+        return log.append(topic, key.getBytes(StandardCharsets.UTF_8), value).whenComplete((metadata, error) -> {
             if (error != null) {
                 LOG.warn("Status not written: key={} error={}", key, error.toString());
             }

@@ -13,7 +13,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,6 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
@@ -47,6 +52,7 @@ public final class StorageLog implements AutoCloseable {
 
     private final Consumer<byte[], byte[]> consumer;
     private final Producer<byte[], byte[]> producer;
+    private final @Nullable Admin admin;
     private final Map<String, Reader> readers;
     private final Map<String, List<TopicPartition>> partitions = new HashMap<>();
     private final Queue<ReadToEnd> requests = new ConcurrentLinkedQueue<>();
@@ -63,9 +69,12 @@ public final class StorageLog implements AutoCloseable {
     private static final class ReadToEnd {
         private final String topic;
         private final CompletableFuture<Void> done = new CompletableFuture<>();
-        private Map<TopicPartition, Long> ends = Map.of();
 
-        private ReadToEnd(String topic) {
+        /** The offsets that are not reached yet. Empty at first if the consumer has to look them up. */
+        private Map<TopicPartition, Long> ends;
+
+        private ReadToEnd(String topic, Map<TopicPartition, Long> ends) {
+            this.ends = new HashMap<>(ends);
             this.topic = topic;
         }
     }
@@ -77,6 +86,16 @@ public final class StorageLog implements AutoCloseable {
      */
     public StorageLog(
             Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer, Map<String, Reader> readers) {
+        this(consumer, producer, null, readers);
+    }
+
+    /** @param admin looks up the ends of topics; the consumer would wait for its fetch, and can't see past open transactions */
+    public StorageLog(
+            Consumer<byte[], byte[]> consumer,
+            Producer<byte[], byte[]> producer,
+            @Nullable Admin admin,
+            Map<String, Reader> readers) {
+        this.admin = admin;
         this.consumer = consumer;
         this.producer = producer;
         this.readers = Map.copyOf(readers);
@@ -102,15 +121,50 @@ public final class StorageLog implements AutoCloseable {
         });
         consumer.assign(all);
         consumer.seekToBeginning(all);
-        List<CompletableFuture<Void>> caughtUp =
-                partitionCounts.keySet().stream().map(this::readToEnd).toList();
+        List<CompletableFuture<Void>> caughtUp = partitionCounts.keySet().stream()
+                .map(topic -> readTo(topic, Map.of()))
+                .toList();
         thread.start();
-        caughtUp.forEach(future -> await(future, "the storage topics " + partitionCounts.keySet()));
+        caughtUp.forEach(future -> Futures.get(future, "read the storage topics " + partitionCounts.keySet()));
     }
 
-    /** Completes when all records that are in the topic now have been read. */
+    /** Completes when the topic is read up to its present end, or to its first open transaction. */
     public CompletableFuture<Void> readToEnd(String topic) {
-        ReadToEnd request = new ReadToEnd(topic);
+        return readToEnd(topic, IsolationLevel.READ_COMMITTED);
+    }
+
+    /** Also waits for open transactions. That of one task hides the later commits of all others in its partition. */
+    public CompletableFuture<Void> readPastTransactions(String topic) {
+        return readToEnd(topic, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    private CompletableFuture<Void> readToEnd(String topic, IsolationLevel isolation) {
+        if (admin == null || closing.getCount() == 0) {
+            return readTo(topic, Map.of());
+        }
+        Map<TopicPartition, OffsetSpec> latest = partitionsOf(topic).stream()
+                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+        return admin.listOffsets(latest, new ListOffsetsOptions(isolation))
+                .all()
+                .toCompletionStage()
+                .thenCompose(found -> readTo(
+                        topic,
+                        found.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, end -> end.getValue()
+                                .offset()))))
+                .toCompletableFuture();
+    }
+
+    /** Waits until a written record has been read. */
+    void readBack(RecordMetadata written) {
+        Futures.get(
+                readTo(
+                        written.topic(),
+                        Map.of(new TopicPartition(written.topic(), written.partition()), written.offset() + 1)),
+                "read topic " + written.topic());
+    }
+
+    private CompletableFuture<Void> readTo(String topic, Map<TopicPartition, Long> ends) {
+        ReadToEnd request = new ReadToEnd(topic, ends);
         requests.add(request);
         consumer.wakeup();
         if (closing.getCount() == 0) {
@@ -121,32 +175,25 @@ public final class StorageLog implements AutoCloseable {
 
     /** Reads to the end like {@link #readToEnd} and waits for it. */
     public void readToEndNow(String topic) {
-        await(readToEnd(topic), "topic " + topic);
+        Futures.get(readToEnd(topic), "read topic " + topic);
     }
 
     /** Reads to the end and waits without a limit: a task without its offsets would start from the beginning or fail. */
     public void awaitReadToEnd(String topic) {
-        try {
-            readToEnd(topic).get();
-        } catch (ExecutionException e) {
-            throw new ConnectException("Could not read topic " + topic + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted while topic " + topic + " was read", e);
-        }
-    }
-
-    private static void await(CompletableFuture<Void> read, String what) {
-        try {
-            read.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new ConnectException(
-                    "Could not read " + what + " to the end within " + TIMEOUT.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw new ConnectException("Could not read " + what + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted while " + what + " was read", e);
+        while (true) {
+            try {
+                readPastTransactions(topic).get();
+                return;
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof RetriableException)) {
+                    throw new ConnectException("Could not read topic " + topic + ": " + e.getMessage(), e);
+                }
+                LOG.warn("A storage topic can't be read, will try again: topic={} error={}", topic, e.getMessage());
+                LockSupport.parkNanos(AFTER_ERROR.toNanos());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ConnectException("Interrupted while topic " + topic + " was read", e);
+            }
         }
     }
 
@@ -176,6 +223,7 @@ public final class StorageLog implements AutoCloseable {
         while (closing.getCount() > 0) {
             try {
                 beginReadsToEnd();
+                endReadsToEnd();
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 for (ConsumerRecord<byte[], byte[]> record : records) {
                     hand(record);
@@ -217,7 +265,7 @@ public final class StorageLog implements AutoCloseable {
         List<ReadToEnd> begun = new ArrayList<>();
         ReadToEnd next;
         while ((next = requests.poll()) != null) {
-            begun.add(next);
+            (next.ends.isEmpty() ? begun : underWay).add(next);
         }
         if (begun.isEmpty()) {
             return;
@@ -241,7 +289,6 @@ public final class StorageLog implements AutoCloseable {
         } catch (KafkaException e) {
             begun.forEach(read -> read.done.completeExceptionally(e));
         }
-        endReadsToEnd();
     }
 
     private List<TopicPartition> partitionsOf(String topic) {

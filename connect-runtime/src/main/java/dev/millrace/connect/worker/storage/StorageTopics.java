@@ -5,17 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -28,7 +24,6 @@ public final class StorageTopics {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageTopics.class);
     private static final short COPIES_MAX = 3;
-    private static final long TIMEOUT_MS = 30_000;
 
     private final Admin admin;
 
@@ -55,8 +50,7 @@ public final class StorageTopics {
         for (Wanted topic : wanted) {
             TopicDescription present = describe(topic.name());
             if (present == null) {
-                create(topic);
-                partitions.put(topic.name(), topic.partitions());
+                partitions.put(topic.name(), create(topic));
             } else {
                 requireCompaction(topic.name());
                 partitions.put(topic.name(), present.partitions().size());
@@ -67,7 +61,7 @@ public final class StorageTopics {
 
     private @Nullable TopicDescription describe(String topic) {
         try {
-            return get(admin.describeTopics(Set.of(topic)).allTopicNames(), "describe topic " + topic)
+            return Futures.get(admin.describeTopics(Set.of(topic)).allTopicNames(), "describe topic " + topic)
                     .get(topic);
         } catch (ConnectException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
@@ -77,24 +71,36 @@ public final class StorageTopics {
         }
     }
 
-    private void create(Wanted wanted) {
+    /** Returns the number of partitions, which is the brokers' default for -1. */
+    private int create(Wanted wanted) {
         short copies = Optional.ofNullable(wanted.copies()).orElseGet(this::affordableCopies);
         Map<String, String> settings = new HashMap<>(wanted.settings());
         settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
         NewTopic topic = new NewTopic(wanted.name(), wanted.partitions(), copies).configs(settings);
         try {
-            get(admin.createTopics(Set.of(topic)).all(), "create topic " + wanted.name());
-            LOG.info("Created topic {} with {} partitions and {} copies", wanted.name(), wanted.partitions(), copies);
+            CreateTopicsResult created = admin.createTopics(Set.of(topic));
+            Futures.get(created.all(), "create topic " + wanted.name());
+            int partitions = wanted.partitions() > 0
+                    ? wanted.partitions()
+                    : Futures.get(created.numPartitions(wanted.name()), "describe topic " + wanted.name());
+            LOG.info("Created topic {} with {} partitions and {} copies", wanted.name(), partitions, copies);
+            return partitions;
         } catch (ConnectException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
             LOG.debug("Another worker has just created topic {}", wanted.name());
+            TopicDescription present = describe(wanted.name());
+            if (present == null && wanted.partitions() < 1) {
+                throw e;
+            }
+            return present == null ? wanted.partitions() : present.partitions().size();
         }
     }
 
     private short affordableCopies() {
-        int brokers = get(admin.describeCluster().nodes(), "count the brokers").size();
+        int brokers = Futures.get(admin.describeCluster().nodes(), "count the brokers")
+                .size();
         return (short) Math.min(COPIES_MAX, brokers);
     }
 
@@ -102,7 +108,7 @@ public final class StorageTopics {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Config config;
         try {
-            config = get(admin.describeConfigs(Set.of(resource)).all(), "read the settings of topic " + topic)
+            config = Futures.get(admin.describeConfigs(Set.of(resource)).all(), "read the settings of topic " + topic)
                     .get(resource);
         } catch (ConnectException e) {
             LOG.warn("Cannot tell whether topic {} is compacted: {}", topic, e.getMessage());
@@ -112,20 +118,6 @@ public final class StorageTopics {
         if (policy != null && policy.value() != null && policy.value().contains(TopicConfig.CLEANUP_POLICY_DELETE)) {
             throw new ConnectException("Topic " + topic + " has cleanup.policy=" + policy.value()
                     + " and would lose the worker's state: set it to compact, or name another topic");
-        }
-    }
-
-    private static <T> T get(KafkaFuture<T> future, String what) {
-        try {
-            return future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() instanceof ApiException refused ? refused : e;
-            throw new ConnectException("Cannot " + what + ": " + cause.getMessage(), cause);
-        } catch (TimeoutException e) {
-            throw new ConnectException("Cannot " + what + ": the cluster does not answer", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted; could not " + what, e);
         }
     }
 }

@@ -1,0 +1,25 @@
+package dev.millrace.connect.rest;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+
+/** Serves lag, throughput and failures. The route is separate, because strict clients of Kafka Connect refuse further fields in a status. */
+@Path("/connectors/{connector}/status/details")
+@Produces(MediaType.APPLICATION_JSON)
+public final class StatusDetailsResource {
+    private final ConnectWorker worker;
+
+    StatusDetailsResource(ConnectWorker worker) {
+        this.worker = worker;
+    }
+
+    @GET
+    public StatusDetails details(@PathParam("connector") String connector) {
+        return worker.statusDetails(connector);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.millrace.connect.worker.answer;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress and the failures of a connector or task, as its worker has last published them. Times are milliseconds since 1970.
+ *
+ * @param configOffset the last record in the config topic that this instance obeys
+ * @param restarts the automatic restarts in a row
+ * @param nextRestartAt null if no restart is planned
+ * @param blockedSince the start of a call that has not returned for some seconds
+ * @param failures the latest ones, oldest first
+ */
+public record Activity(
+        RunState state,
+        @JsonProperty("config_offset") long configOffset,
+        Flow flow,
+        int restarts,
+        @JsonProperty("next_restart_at") @Nullable Long nextRestartAt,
+        @JsonProperty("blocked_since") @Nullable Long blockedSince,
+        List<Failure> failures) {
+    public static final Activity NONE = new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of());
+
+    /**
+     * The records since the task's last start.
+     *
+     * @param lag a sink's unread records; null if unknown
+     * @param lastError the error of the last record that has failed
+     */
+    public record Flow(
+            long records,
+            @JsonProperty("records_per_second") double recordsPerSecond,
+            @JsonProperty("failed_records") long failedRecords,
+            @Nullable Long lag,
+            @JsonProperty("last_progress_at") @Nullable Long lastProgressAt,
+            @JsonProperty("last_error") @Nullable String lastError) {
+        public static final Flow NONE = new Flow(0, 0, 0, null, null, null);
+    }
+
+    public record Failure(
+            long at, @JsonProperty("worker_id") String workerId, String error) {}
+}

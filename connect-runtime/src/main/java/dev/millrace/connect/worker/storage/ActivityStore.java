@@ -1,0 +1,62 @@
+package dev.millrace.connect.worker.storage;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.worker.answer.Activity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.config.TopicConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The activity of all connectors and tasks. Workers share it through a topic with small segments: in the status topic, these frequent
+ * records would pile up for a week. Thread-safe.
+ */
+public final class ActivityStore implements StorageLog.Reader {
+    public static final Map<String, String> TOPIC_SETTINGS =
+            Map.of(TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(4 << 20));
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private final @Nullable String topic;
+    private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
+
+    /** @param topic null to keep this worker's activity in memory only */
+    public ActivityStore(@Nullable String topic) {
+        this.topic = topic;
+    }
+
+    public Activity of(WorkId id) {
+        return activities.getOrDefault(id, Activity.NONE);
+    }
+
+    /** @param activity null to remove it */
+    public CompletableFuture<?> put(StorageLog log, WorkId id, @Nullable Activity activity) {
+        if (topic == null) {
+            activities.compute(id, (key, old) -> activity);
+            return CompletableFuture.completedFuture(id);
+        }
+        try {
+            return log.append(
+                    topic, JSON.writeValueAsBytes(id), activity == null ? null : JSON.writeValueAsBytes(activity));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void read(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            Activity activity = record.value() == null ? null : JSON.readValue(record.value(), Activity.class);
+            activities.compute(JSON.readValue(record.key(), WorkId.class), (key, old) -> activity);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

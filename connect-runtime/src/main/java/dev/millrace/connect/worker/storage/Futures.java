@@ -1,0 +1,34 @@
+package dev.millrace.connect.worker.storage;
+
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Waits for the answers of Kafka's clients. */
+public final class Futures {
+    private Futures() {}
+
+    /**
+     * Waits for at most {@link StorageLog#TIMEOUT}.
+     *
+     * @param action completes the sentence "Could not …"
+     * @throws ConnectException with the client's error as its cause
+     */
+    public static <T> T get(Future<T> future, String action) {
+        try {
+            return future.get(StorageLog.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new ConnectException("Could not " + action + ": " + cause.getMessage(), cause);
+        } catch (TimeoutException e) {
+            throw new ConnectException(
+                    "Could not " + action + ": no answer for " + StorageLog.TIMEOUT.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConnectException("Could not " + action + ": interrupted", e);
+        }
+    }
+}

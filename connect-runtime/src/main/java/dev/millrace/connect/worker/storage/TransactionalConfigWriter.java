@@ -1,0 +1,129 @@
+package dev.millrace.connect.worker.storage;
+
+import dev.millrace.connect.plan.PlanRecords;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.TransactionAbortableException;
+import org.apache.kafka.common.errors.UnknownProducerIdException;
+import org.apache.kafka.common.utils.ExponentialBackoff;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets any worker write to the config topic, one at a time. All use the same transactional id, so a new producer fences the previous one. A
+ * commit therefore proves that no other worker has written since this one has read the topic.
+ */
+public final class TransactionalConfigWriter implements ConfigWriter, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionalConfigWriter.class);
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(20, 2, 2_000, 0.9);
+
+    private final StorageLog log;
+    private final String topic;
+    private final Supplier<Producer<byte[], byte[]>> newProducer;
+    private volatile @Nullable Producer<byte[], byte[]> producer;
+    private volatile boolean closed;
+
+    public TransactionalConfigWriter(StorageLog log, String topic, Supplier<Producer<byte[], byte[]>> newProducer) {
+        this.log = log;
+        this.topic = topic;
+        this.newProducer = newProducer;
+    }
+
+    @Override
+    public void write(Supplier<List<PlanRecords.Entry>> decide) {
+        long startNs = System.nanoTime();
+        for (int failures = 0; !closed; ) {
+            log.readToEndNow(topic);
+            List<PlanRecords.Entry> entries = decide.get();
+            if (entries.isEmpty()) {
+                return;
+            }
+            RecordMetadata last;
+            try {
+                Producer<byte[], byte[]> current = producer;
+                if (current == null) {
+                    fenceOthers();
+                    continue;
+                }
+                last = commit(current, entries);
+            } catch (KafkaException e) {
+                discardProducer();
+                if (!isFencing(e) || System.nanoTime() - startNs > StorageLog.TIMEOUT.toNanos()) {
+                    throw new ConnectException(
+                            "Could not write to topic " + topic + ": "
+                                    + Objects.requireNonNullElse(e.getCause(), e)
+                                            .getMessage(),
+                            e);
+                }
+                LOG.debug("Another worker writes to the config topic: error={}", e.toString());
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BACKOFF.backoff(failures++)));
+                continue;
+            }
+            log.readBack(last);
+            return;
+        }
+        throw new ConnectException("The worker is stopping");
+    }
+
+    private void fenceOthers() {
+        Producer<byte[], byte[]> opened = newProducer.get();
+        producer = opened;
+        opened.initTransactions();
+    }
+
+    private RecordMetadata commit(Producer<byte[], byte[]> current, List<PlanRecords.Entry> entries) {
+        current.beginTransaction();
+        List<Future<RecordMetadata>> writes = entries.stream()
+                .map(entry -> current.send(
+                        new ProducerRecord<>(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value())))
+                .toList();
+        RecordMetadata last = Futures.get(writes.get(writes.size() - 1), "write to topic " + topic);
+        current.commitTransaction();
+        return last;
+    }
+
+    /** The error depends on the step at which the producer was fenced. An id that has expired counts as well. */
+    private static boolean isFencing(@Nullable Throwable error) {
+        return error != null
+                && (error instanceof ProducerFencedException
+                        || error instanceof InvalidProducerEpochException
+                        || error instanceof InvalidTxnStateException
+                        || error instanceof TransactionAbortableException
+                        || error instanceof InvalidPidMappingException
+                        || error instanceof UnknownProducerIdException
+                        || error instanceof OutOfOrderSequenceException
+                        || isFencing(error.getCause()));
+    }
+
+    private void discardProducer() {
+        Producer<byte[], byte[]> current = producer;
+        producer = null;
+        if (current != null) {
+            current.close(Duration.ZERO);
+        }
+    }
+
+    /** Any thread. */
+    @Override
+    public void close() {
+        closed = true;
+        discardProducer();
+    }
+}
