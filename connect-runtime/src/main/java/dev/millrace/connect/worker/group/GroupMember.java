@@ -39,7 +39,7 @@ public final class GroupMember implements WorkerGroup {
     private static final Duration FIRST_JOIN = Duration.ofSeconds(60);
 
     /** A consumer joins only with a subscription. */
-    private static final Pattern NO_TOPIC = Pattern.compile("");
+    private static final Pattern NO_TOPIC = Pattern.compile("^$");
 
     private final Membership membership;
 
