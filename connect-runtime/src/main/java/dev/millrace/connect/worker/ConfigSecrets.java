@@ -75,7 +75,7 @@ public final class ConfigSecrets {
         return encrypted.decrypt(stored);
     }
 
-    private Map<String, String> masked(Map<String, String> config) {
+    Map<String, String> masked(Map<String, String> config) {
         return EncryptedValues.mask(literalsOrAll(config).mask(config));
     }
 
