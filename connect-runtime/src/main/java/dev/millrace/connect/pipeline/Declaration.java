@@ -3,24 +3,31 @@ package dev.millrace.connect.pipeline;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The contents of a connector file, a folder of them, or a pipeline.
  *
- * @param name the pipeline's name, or that of the folder with the files
- * @param whole false for a single connector file, which may be a part of its folder's deployment
+ * @param name the {@code name:} in a pipeline file, or null
  * @param jobs the names of the pipeline's streams jobs
  * @param skipped the subfolders and YAML files in a folder of connector files
  * @param errors one line for each connector file that can't be used
  */
 public record Declaration(
-        String name,
-        boolean whole,
+        @Nullable String name,
+        Kind kind,
         List<DeclaredConnector> connectors,
         Map<String, Pipeline.Topic> topics,
         List<String> jobs,
         List<Path> skipped,
         List<String> errors) {
+
+    /** The form of a declaration. */
+    public enum Kind {
+        FILE,
+        FOLDER,
+        PIPELINE
+    }
 
     /**
      * Returns this declaration.

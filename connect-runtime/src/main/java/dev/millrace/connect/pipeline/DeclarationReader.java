@@ -39,12 +39,11 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
             throw new PipelineException(path + ": only pipelines have variables: leave out --set");
         }
         if (!folder) {
-            return connectors(folderOf(path), false, List.of(path), List.of());
+            return connectors(Declaration.Kind.FILE, List.of(path), List.of());
         }
         List<Path> entries = entries(path);
         return connectors(
-                path.toAbsolutePath().normalize(),
-                true,
+                Declaration.Kind.FOLDER,
                 entries.stream()
                         .filter(entry -> !Files.isDirectory(entry) && hasExtension(entry, "json|properties"))
                         .toList(),
@@ -53,7 +52,7 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
                         .toList());
     }
 
-    private static Declaration connectors(Path folder, boolean whole, List<Path> files, List<Path> skipped) {
+    private static Declaration connectors(Declaration.Kind kind, List<Path> files, List<Path> skipped) {
         Map<String, DeclaredConnector> connectors = new LinkedHashMap<>();
         List<String> errors = new ArrayList<>();
         for (Path file : files) {
@@ -70,13 +69,7 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
             }
         }
         return new Declaration(
-                Objects.toString(folder.getFileName(), "connectors"),
-                whole,
-                List.copyOf(connectors.values()),
-                Map.of(),
-                List.of(),
-                skipped,
-                List.copyOf(errors));
+                null, kind, List.copyOf(connectors.values()), Map.of(), List.of(), skipped, List.copyOf(errors));
     }
 
     private Declaration pipeline(PipelineFile file) {
@@ -98,8 +91,8 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
                     name, config, TargetState.RUNNING, file.file(), file.line(List.of("connectors", name)), lines));
         });
         return new Declaration(
-                pipeline.name(),
-                true,
+                file.tree().hasNonNull("name") ? pipeline.name() : null,
+                Declaration.Kind.PIPELINE,
                 List.copyOf(connectors),
                 pipeline.topics(),
                 List.copyOf(pipeline.jobs().keySet()),

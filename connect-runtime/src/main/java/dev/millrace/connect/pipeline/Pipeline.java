@@ -1,6 +1,8 @@
 package dev.millrace.connect.pipeline;
 
+import dev.millrace.connect.deploy.ApplyRequest;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,16 @@ public record Pipeline(
      * @param config topic settings, such as retention.ms
      */
     public record Topic(
-            @Nullable Integer partitions, @Nullable Short replicationFactor, Map<String, String> config) {}
+            @Nullable Integer partitions, @Nullable Short replicationFactor, Map<String, String> config) {
+
+        /** Returns topics as a deployment takes them. */
+        public static List<ApplyRequest.Topic> named(Map<String, Topic> topics) {
+            List<ApplyRequest.Topic> named = new ArrayList<>();
+            topics.forEach((name, topic) -> named.add(
+                    new ApplyRequest.Topic(name, topic.partitions(), topic.replicationFactor(), topic.config())));
+            return named;
+        }
+    }
 
     /**
      * A streams job.

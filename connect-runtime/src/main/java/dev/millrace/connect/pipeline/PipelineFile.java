@@ -99,6 +99,10 @@ public final class PipelineFile {
         return path.isEmpty() ? 1 : line(path.subList(0, path.size() - 1));
     }
 
+    private String at(List<String> path) {
+        return file + ":" + line(path);
+    }
+
     /** Returns the name in the file, or that of its folder. */
     public String name() {
         return name;
@@ -154,16 +158,20 @@ public final class PipelineFile {
         ObjectNode filled = tree.deepCopy();
         filled.remove("variables");
         filled.remove("tests");
-        fill(filled, values);
-        PipelineKeys bound = PipelineKeys.in(file, filled);
+        fill(filled, List.of(), values);
+        PipelineKeys bound = PipelineKeys.in(this::at, filled);
 
         Map<String, Pipeline.Topic> topics = new LinkedHashMap<>();
         orEmpty(bound.topics()).forEach((name, topic) -> {
-            TopicNames.require(name, file + ": topics: '" + name + "'");
+            TopicNames.require(name, at(List.of("topics", name)) + ": topics: '" + name + "'");
             topics.put(name, topic(topic));
         });
         Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
         orEmpty(bound.connectors()).forEach((name, config) -> {
+            if (config == null) {
+                throw new PipelineException(at(List.of("connectors", name)) + ": connectors." + name
+                        + " is empty: indent its settings below it");
+            }
             if (holds(config.get(CONDITION)) && isEmpty(config.get(NEGATED_CONDITION))) {
                 connectors.put(name, connector(name, config, values));
             }
@@ -224,22 +232,24 @@ public final class PipelineFile {
         return values;
     }
 
-    private void fill(JsonNode node, Map<String, String> values) {
+    private void fill(JsonNode node, List<String> path, Map<String, String> values) {
         if (node instanceof ObjectNode object) {
             object.properties().forEach(field -> {
+                List<String> place = YamlFile.with(path, field.getKey());
                 if (field.getValue() instanceof TextNode text) {
-                    field.setValue(
-                            TextNode.valueOf(Variables.fill(text.textValue(), values, file + ": " + field.getKey())));
+                    field.setValue(TextNode.valueOf(
+                            Variables.fill(text.textValue(), values, at(place) + ": " + field.getKey())));
                 } else {
-                    fill(field.getValue(), values);
+                    fill(field.getValue(), place, values);
                 }
             });
         } else if (node instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
+                List<String> place = YamlFile.with(path, Integer.toString(i));
                 if (array.get(i) instanceof TextNode text) {
-                    array.set(i, TextNode.valueOf(Variables.fill(text.textValue(), values, file.toString())));
+                    array.set(i, TextNode.valueOf(Variables.fill(text.textValue(), values, at(place))));
                 } else {
-                    fill(array.get(i), values);
+                    fill(array.get(i), place, values);
                 }
             }
         }
@@ -258,7 +268,8 @@ public final class PipelineFile {
         Map<String, String> complete = new LinkedHashMap<>();
         String layout = config.get("layout");
         if (layout != null) {
-            complete.putAll(layouts.read(layout, file + ": connectors." + name + ".layout", values));
+            complete.putAll(layouts.read(
+                    layout, at(List.of("connectors", name, "layout")) + ": connectors." + name + ".layout", values));
         }
         complete.putAll(config);
         complete.remove("layout");
@@ -266,14 +277,15 @@ public final class PipelineFile {
         complete.remove(NEGATED_CONDITION);
         complete.put("name", name);
         if (!complete.containsKey("connector.class")) {
-            throw new PipelineException(file + ": connectors." + name + ": connector.class is missing");
+            throw new PipelineException(
+                    at(List.of("connectors", name)) + ": connectors." + name + ": connector.class is missing");
         }
         return complete;
     }
 
-    private Pipeline.Job job(String name, PipelineKeys.Job job) {
-        if (job.className() == null) {
-            throw new PipelineException(file + ": jobs." + name + ": class is missing");
+    private Pipeline.Job job(String name, PipelineKeys.@Nullable Job job) {
+        if (job == null || job.className() == null) {
+            throw new PipelineException(at(List.of("jobs", name)) + ": jobs." + name + ": class is missing");
         }
         TopicNames.requirePart(name, file + ": jobs: '" + name + "'");
         return new Pipeline.Job(
@@ -286,7 +298,8 @@ public final class PipelineFile {
         }
         String tolerance = Objects.requireNonNullElse(errors.tolerance(), "none");
         if (!tolerance.equals("none") && !tolerance.equals("all")) {
-            throw new PipelineException(file + ": errors.tolerance: '" + tolerance + "' is neither none nor all");
+            throw new PipelineException(at(List.of("errors", "tolerance")) + ": errors.tolerance: '" + tolerance
+                    + "' is neither none nor all");
         }
         return new Pipeline.Errors(
                 tolerance.equals("all"),

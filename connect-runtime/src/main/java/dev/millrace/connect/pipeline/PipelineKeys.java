@@ -7,10 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ record PipelineKeys(
      *
      * @throws PipelineException naming the unknown key, or the key with a wrong value
      */
-    static PipelineKeys in(Path file, ObjectNode tree) {
+    static PipelineKeys in(Function<List<String>, String> place, ObjectNode tree) {
         try {
             return MAPPER.treeToValue(tree, PipelineKeys.class);
         } catch (UnrecognizedPropertyException e) {
@@ -66,13 +67,23 @@ record PipelineKeys(
                 e.getKnownPropertyIds().forEach(id -> known.add(id.toString()));
             }
             throw new PipelineException(
-                    file + ": unknown key '" + where(e) + "'" + Variables.nearest(e.getPropertyName(), known)
-                            + "; known here: " + String.join(", ", known),
+                    place.apply(path(e)) + ": unknown key '" + where(e) + "'"
+                            + Variables.nearest(e.getPropertyName(), known) + "; known here: "
+                            + String.join(", ", known),
                     e);
         } catch (JsonProcessingException e) {
             String where = e instanceof JsonMappingException mapping ? where(mapping) + ": " : "";
-            throw new PipelineException(file + ": " + where + inOneLine(e), e);
+            throw new PipelineException(
+                    place.apply(e instanceof JsonMappingException mapping ? path(mapping) : List.of()) + ": " + where
+                            + inOneLine(e),
+                    e);
         }
+    }
+
+    private static List<String> path(JsonMappingException e) {
+        return e.getPath().stream()
+                .map(step -> Objects.requireNonNullElse(step.getFieldName(), Integer.toString(step.getIndex())))
+                .toList();
     }
 
     private static String where(JsonMappingException e) {

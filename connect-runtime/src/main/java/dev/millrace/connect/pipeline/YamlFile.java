@@ -114,7 +114,7 @@ final class YamlFile {
         return map;
     }
 
-    private static List<String> with(List<String> path, String key) {
+    static List<String> with(List<String> path, String key) {
         List<String> longer = new ArrayList<>(path);
         longer.add(key);
         return longer;

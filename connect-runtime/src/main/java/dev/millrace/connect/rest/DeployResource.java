@@ -1,18 +1,113 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ConnectorHistory;
+import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.deploy.PartitionRange;
+import dev.millrace.connect.deploy.SavedOffsets;
+import dev.millrace.connect.worker.Deployments;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Serves {@code /deploy}. */
+/** Serves {@code /deploy}. A rollout is answered with status 200 and its report, also when the report has errors. */
 @Path("/deploy")
 @Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
 public final class DeployResource {
+    private final Deployments deployments;
+
+    DeployResource(Deployments deployments) {
+        this.deployments = deployments;
+    }
+
+    /** The body of a deletion. */
+    public record Deletion(List<String> connectors, boolean dryRun) {
+        public Deletion {
+            connectors = List.copyOf(Objects.requireNonNull(connectors, "connectors is missing"));
+        }
+    }
+
+    /** The body of a rollback. */
+    public record Rollback(@Nullable Integer revision, boolean dryRun) {}
+
     /** Returns the version of these routes. Clients recognize a Millrace worker by it. */
     @GET
     public Map<String, Integer> version() {
         return Map.of("version", 1);
+    }
+
+    @POST
+    @Path("/apply")
+    public ApplyReport apply(@Nullable ApplyRequest body) {
+        return deployments.apply(required(body));
+    }
+
+    @POST
+    @Path("/delete")
+    public ApplyReport delete(@Nullable Deletion body) {
+        Deletion deletion = required(body);
+        return deployments.delete(deletion.connectors(), deletion.dryRun());
+    }
+
+    @GET
+    @Path("/connectors")
+    public Map<String, ConnectorSummary> connectors() {
+        return deployments.connectors();
+    }
+
+    @GET
+    @Path("/connectors/{connector}/history")
+    public ConnectorHistory history(@PathParam("connector") String connector) {
+        return deployments.history(connector);
+    }
+
+    @POST
+    @Path("/connectors/{connector}/rollback")
+    public ApplyReport rollback(@PathParam("connector") String connector, @Nullable Rollback body) {
+        Rollback rollback = required(body);
+        return deployments.rollback(connector, rollback.revision(), rollback.dryRun());
+    }
+
+    @GET
+    @Path("/connectors/{connector}/partitions")
+    public List<PartitionRange> partitions(
+            @PathParam("connector") String connector, @QueryParam("timeMs") @Nullable Long timeMs) {
+        if (timeMs != null && timeMs < 0) {
+            throw RequestRefusedException.badRequest("The time is before 1970: name a later one");
+        }
+        return deployments.partitions(connector, timeMs);
+    }
+
+    @POST
+    @Path("/connectors/{connector}/saved-offsets")
+    public SavedOffsets saveOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets body) {
+        return deployments.saveOffsets(connector, required(required(body).offsets()));
+    }
+
+    @DELETE
+    @Path("/connectors/{connector}/saved-offsets/{number}")
+    public void forgetOffsets(@PathParam("connector") String connector, @PathParam("number") int number) {
+        deployments.forgetOffsets(connector, number);
+    }
+
+    private static <T> T required(@Nullable T body) {
+        if (body == null) {
+            throw RequestRefusedException.badRequest("The body is empty: send the request as a JSON object");
+        }
+        return body;
     }
 }

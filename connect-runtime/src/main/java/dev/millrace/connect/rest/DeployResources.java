@@ -1,6 +1,8 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.Deployments;
+import java.time.InstantSource;
 import java.util.List;
 
 /** The routes behind declarative deployment. */
@@ -8,6 +10,6 @@ final class DeployResources {
     private DeployResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of(new DeployResource());
+        return List.of(new DeployResource(new Deployments(worker, InstantSource.system())));
     }
 }

@@ -1,12 +1,17 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -16,6 +21,8 @@ import org.apache.kafka.connect.errors.ConnectException;
  * wrong. Any thread.
  */
 public final class ConnectorCheck {
+
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]+:[^}]*}");
 
     private ConnectorCheck() {}
 
@@ -27,6 +34,44 @@ public final class ConnectorCheck {
      * @throws RequestRefusedException (400) for the first invalid connector, with all its errors in one line
      */
     public static void requireValid(WorkerConfig worker, Map<String, Map<String, String>> connectors) {
+        withValidator(
+                worker,
+                validator -> connectors.forEach((name, config) -> {
+                    List<String> errors = problems(name, () -> validator.validate(config)).stream()
+                            .filter(problem -> problem.judged(true).blocks())
+                            .map(Problem::message)
+                            .toList();
+                    if (!errors.isEmpty()) {
+                        throw RequestRefusedException.badRequest(
+                                "connector " + name + ": " + String.join("; ", errors));
+                    }
+                }));
+    }
+
+    /**
+     * Returns all problems of these configs. Values that refer to a config provider are not checked.
+     *
+     * @param deep whether to run the plugins' own checks, which may open files and connections
+     */
+    public static List<Problem> lint(WorkerConfig worker, Map<String, Map<String, String>> connectors, boolean deep) {
+        List<Problem> found = new ArrayList<>();
+        withValidator(
+                worker,
+                validator -> connectors.forEach((name, config) -> {
+                    for (Problem problem : problems(
+                            name, () -> deep ? validator.validate(config) : validator.validateDefinitions(config))) {
+                        if (!problem.blocks()
+                                || !REFERENCE
+                                        .matcher(config.getOrDefault(problem.setting(), ""))
+                                        .find()) {
+                            found.add(problem);
+                        }
+                    }
+                }));
+        return found;
+    }
+
+    private static void withValidator(WorkerConfig worker, Consumer<ConfigValidator> check) {
         try (Plugins plugins = Plugins.discover(
                         worker.pluginPath(), worker.pluginDiscovery(), ConnectorCheck.class.getClassLoader());
                 Secrets secrets = new Secrets(worker, plugins)) {
@@ -38,12 +83,7 @@ public final class ConnectorCheck {
             policy.configure(worker.withPrefix(""));
             var configured = new ConfiguredPlugins(worker, plugins);
             var validator = new ConfigValidator(worker, plugins, configured, secrets, new Clients(worker, policy));
-            connectors.forEach((name, config) -> {
-                List<String> errors = errors(validator, config);
-                if (!errors.isEmpty()) {
-                    throw RequestRefusedException.badRequest("connector " + name + ": " + String.join("; ", errors));
-                }
-            });
+            check.accept(validator);
         } catch (ConfigException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
         } catch (IOException e) {
@@ -51,18 +91,37 @@ public final class ConnectorCheck {
         }
     }
 
-    private static List<String> errors(ConfigValidator validator, Map<String, String> config) {
+    /** Runs a validation, and returns each of its messages once. */
+    static List<Problem> problems(String connector, Supplier<ConfigValidation> validate) {
         try {
-            ConfigValidation validation = validator.validate(config);
-            return Stream.concat(
-                            validation.warnings().entrySet().stream()
-                                    .filter(unknown -> !UnknownSettings.isPassedOn(unknown.getKey()))
-                                    .map(Map.Entry::getValue),
-                            validation.configs().stream().flatMap(setting -> setting.value().errors().stream()))
-                    .distinct()
-                    .toList();
+            ConfigValidation validation = validate.get();
+            Map<String, Problem> problems = new LinkedHashMap<>();
+            validation
+                    .warnings()
+                    .forEach((setting, message) -> problems.put(
+                            message,
+                            new Problem(
+                                    connector,
+                                    setting,
+                                    UnknownSettings.isPassedOn(setting)
+                                            ? Problem.Severity.WARNING
+                                            : Problem.Severity.UNKNOWN_SETTING,
+                                    message)));
+            for (ConfigValidation.Setting setting : validation.configs()) {
+                List<String> errors = setting.value().errors();
+                for (String message : errors) {
+                    // ConfigDef validates null in place of a value that is missing or can't be parsed.
+                    if (message.equals(errors.get(0)) || !message.startsWith("Invalid value null ")) {
+                        problems.putIfAbsent(
+                                message,
+                                Problem.error(connector, setting.value().name(), message));
+                    }
+                }
+            }
+            return List.copyOf(problems.values());
         } catch (ConnectException e) { // The plugin is refused, or can't be created.
-            return List.of(String.valueOf(e.getMessage()));
+            return List.of(
+                    Problem.error(connector, ConnectorDefinition.CONNECTOR_CLASS, String.valueOf(e.getMessage())));
         }
     }
 }

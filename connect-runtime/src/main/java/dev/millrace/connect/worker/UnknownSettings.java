@@ -1,6 +1,8 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plugin.NearestName;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * Finds settings of a connector that neither the runtime nor its plugins define. Kafka Connect ignores them, so they are
@@ -33,10 +36,12 @@ final class UnknownSettings {
     /**
      * Returns a message for each unknown setting, by name.
      *
-     * @param known the settings that the runtime and the plugin define, or that the plugin has validated
+     * @param defined the settings that the runtime and the plugin define, or that the plugin has validated
      * @param own those among them that the plugin defines
      */
-    static SortedMap<String, String> in(Map<String, String> config, Set<String> known, Set<String> own) {
+    static SortedMap<String, String> in(Map<String, String> config, Set<String> defined, Set<String> own) {
+        Set<String> known = new HashSet<>(defined);
+        known.addAll(RestartPolicy.define(new ConfigDef()).names());
         SortedMap<String, String> unknown = new TreeMap<>();
         for (String setting : new TreeSet<>(config.keySet())) {
             if (known.contains(setting) || isForTopics(setting, known)) {

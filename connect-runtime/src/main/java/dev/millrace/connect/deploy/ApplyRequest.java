@@ -1,0 +1,64 @@
+package dev.millrace.connect.deploy;
+
+import dev.millrace.connect.plan.TargetState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wanted state of some connectors and topics.
+ *
+ * @param deployment the owner of the connectors; null leaves their owners as they are
+ */
+public record ApplyRequest(@Nullable String deployment, List<Wanted> connectors, List<Topic> topics, Set<Flag> flags) {
+
+    public ApplyRequest {
+        connectors = List.copyOf(Objects.requireNonNull(connectors, "connectors is missing"));
+        topics = topics == null ? List.of() : List.copyOf(topics);
+        flags = flags == null ? Set.of() : Set.copyOf(flags);
+        if (connectors.stream().map(Wanted::name).distinct().count() < connectors.size()) {
+            throw new IllegalArgumentException("two connectors have the same name");
+        }
+    }
+
+    /** An option of a request. */
+    public enum Flag {
+        /** Compares and validates, and writes nothing. */
+        DRY_RUN,
+        /** Deletes the deployment's other connectors. */
+        PRUNE,
+        /** Allows changes to the connectors of another deployment. */
+        TAKE_OVER,
+        /** Makes an unknown setting an error. */
+        STRICT
+    }
+
+    /** A connector. The initial state applies only when it is created. */
+    public record Wanted(String name, Map<String, String> config, TargetState initialState) {
+        public Wanted {
+            config = new TreeMap<>(Objects.requireNonNull(config, "config is missing"));
+            config.put("name", Objects.requireNonNull(name, "name is missing"));
+            config.forEach((setting, value) -> Objects.requireNonNull(value, setting + " is null"));
+            initialState = Objects.requireNonNullElse(initialState, TargetState.RUNNING);
+        }
+    }
+
+    /** A topic. Null stands for the broker's default. */
+    public record Topic(
+            String name,
+            @Nullable Integer partitions,
+            @Nullable Short replicationFactor,
+            Map<String, String> config) {
+        public Topic {
+            Objects.requireNonNull(name, "name is missing");
+            config = config == null ? Map.of() : Map.copyOf(config);
+        }
+    }
+
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+}

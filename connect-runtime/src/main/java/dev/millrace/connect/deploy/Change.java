@@ -1,0 +1,60 @@
+package dev.millrace.connect.deploy;
+
+import dev.millrace.connect.plan.TargetState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The difference between a connector and its declaration. Contains no secret.
+ *
+ * @param state the connector's target state
+ */
+public record Change(String connector, Action action, TargetState state, List<Setting> settings, Outcome outcome) {
+    /** The kind of a change. */
+    public enum Action {
+        CREATE,
+        UPDATE,
+        DELETE,
+        /** Changes only the deployment that owns the connector. */
+        ADOPT,
+        NONE;
+
+        public boolean writesConfig() {
+            return this != ADOPT && this != NONE;
+        }
+    }
+
+    /** The result of a change. */
+    public enum Outcome {
+        NOT_APPLIED,
+        APPLIED,
+        UNDONE,
+        /** The write or its undo failed, and may still take effect. */
+        UNKNOWN
+    }
+
+    /** A setting that differs. Null stands for an absent one. */
+    public record Setting(
+            String name, @Nullable String before, @Nullable String after) {
+        /** Compares the values in clear text, and returns them masked. */
+        public static List<Setting> between(
+                Map<String, String> before, Map<String, String> after, UnaryOperator<Map<String, String>> mask) {
+            Map<String, String> shownBefore = mask.apply(before);
+            Map<String, String> shownAfter = mask.apply(after);
+            return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                    .distinct()
+                    .sorted()
+                    .filter(name -> !name.equals("name") && !Objects.equals(before.get(name), after.get(name)))
+                    .map(name -> new Setting(name, shownBefore.get(name), shownAfter.get(name)))
+                    .toList();
+        }
+    }
+
+    Change with(Outcome reached) {
+        return new Change(connector, action, state, settings, reached);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.millrace.connect.deploy;
+
+/**
+ * A finding about a connector. An error prevents the whole deployment.
+ *
+ * @param connector empty for a finding about the whole request
+ * @param setting empty for a finding about the whole connector
+ */
+public record Problem(String connector, String setting, Severity severity, String message) {
+    /** The weight of a finding. */
+    public enum Severity {
+        ERROR,
+        /** An error in a strict check, otherwise a warning. */
+        UNKNOWN_SETTING,
+        WARNING
+    }
+
+    public static Problem error(String connector, String setting, String message) {
+        return new Problem(connector, setting, Severity.ERROR, message);
+    }
+
+    public static Problem warning(String connector, String message) {
+        return new Problem(connector, "", Severity.WARNING, message);
+    }
+
+    /** Returns this finding as an error or a warning. */
+    public Problem judged(boolean strict) {
+        return severity == Severity.UNKNOWN_SETTING
+                ? new Problem(connector, setting, strict ? Severity.ERROR : Severity.WARNING, message)
+                : this;
+    }
+
+    public boolean blocks() {
+        return severity == Severity.ERROR;
+    }
+}

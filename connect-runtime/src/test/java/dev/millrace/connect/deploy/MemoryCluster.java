@@ -1,0 +1,94 @@
+package dev.millrace.connect.deploy;
+
+import dev.millrace.connect.secret.LiteralSecrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster whose writes can fail. An {@link IllegalArgumentException} is a refusal. */
+final class MemoryCluster implements ConnectCluster {
+    final Map<String, Deployed> connectors = new TreeMap<>();
+    final Map<String, Owner> owners = new TreeMap<>();
+    final List<String> writes = new ArrayList<>();
+    Consumer<String> beforeWrite = write -> {};
+    Consumer<String> afterWrite = write -> {};
+
+    @Override
+    public Optional<Deployed> connector(String name) {
+        return Optional.ofNullable(connectors.get(name));
+    }
+
+    @Override
+    public Map<String, Owner> owners() {
+        return owners;
+    }
+
+    @Override
+    public Map<String, String> mask(Map<String, String> config) {
+        return LiteralSecrets.BY_NAME.mask(config);
+    }
+
+    @Override
+    public List<Problem> validate(String name, Map<String, String> config) {
+        return config.containsKey("invalid") ? List.of(Problem.error(name, "invalid", "is invalid")) : List.of();
+    }
+
+    @Override
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems) {
+        return topics;
+    }
+
+    @Override
+    public void createTopic(ApplyRequest.Topic topic) {
+        write("topic " + topic.name(), () -> {});
+    }
+
+    @Override
+    public void create(String name, Deployed connector) {
+        write("create " + name, () -> connectors.put(name, connector));
+    }
+
+    @Override
+    public void update(String name, Map<String, String> config) {
+        write(
+                "update " + name,
+                () -> connectors.computeIfPresent(name, (key, old) -> new Deployed(config, old.state())));
+    }
+
+    @Override
+    public void delete(String name) {
+        write("delete " + name, () -> connectors.remove(name));
+    }
+
+    @Override
+    public boolean isRefusal(RuntimeException failure) {
+        return failure instanceof IllegalArgumentException;
+    }
+
+    @Override
+    public void saveBefore(String name) {
+        write("save " + name, () -> {});
+    }
+
+    @Override
+    public void saveAfter(Change change, @Nullable String deployment) {
+        write(
+                "record " + change.connector(),
+                () -> owners.compute(
+                        change.connector(),
+                        (name, old) -> deployment == null || !connectors.containsKey(name)
+                                ? null
+                                : new Owner(deployment, false)));
+    }
+
+    private void write(String write, Runnable effect) {
+        beforeWrite.accept(write);
+        effect.run();
+        writes.add(write);
+        afterWrite.accept(write);
+    }
+}
