@@ -2,6 +2,7 @@ package dev.millrace.server.cli;
 
 import dev.millrace.connect.pipeline.Declaration;
 import dev.millrace.connect.pipeline.DeclarationReader;
+import dev.millrace.server.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,20 @@ final class DeclarationArgument {
     static DeclarationReader reader(Invocation invocation, Map<String, String> given) throws UsageException {
         Path layouts = Path.of(System.getProperty("millrace.home", "."), "config", "layouts");
         return new DeclarationReader(List.of(layouts), invocation.assignments("set"), given);
+    }
+
+    /** Names the skipped entries of a folder, and refuses a folder without connector files. */
+    static void requireContent(Invocation invocation, Declaration declaration) throws UsageException {
+        declaration
+                .skipped()
+                .forEach(entry -> invocation.progress(
+                        "note: " + entry + " is skipped: a subfolder or pipeline needs its own call"));
+        if (declaration.kind() == Declaration.Kind.FOLDER
+                && declaration.connectors().isEmpty()
+                && declaration.errors().isEmpty()) {
+            throw new UserError(
+                    path(invocation) + " has no .json or .properties file and no pipeline.yaml: check the path");
+        }
     }
 
     /** Reads the argument, and fails on the first file with an error. */

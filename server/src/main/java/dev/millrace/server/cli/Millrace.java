@@ -34,6 +34,7 @@ public final class Millrace {
                             new ClusterStopCommand(),
                             new ClusterRebalanceCommand(),
                             new ClusterRemoveCommand()),
+                    DeployCommands.all(),
                     RecordCommands.all())
             .flatMap(List::stream)
             .toList();

@@ -102,7 +102,12 @@ public final class RestClient {
 
     /** Returns the answer; a missing node if it has no body. Repeats a request that Kafka Connect refuses during a rebalance. */
     public JsonNode send(String method, String path, @Nullable Object body) {
-        HttpRequest request = request(method, path, body);
+        return send(method, path, body, REQUEST_TIMEOUT);
+    }
+
+    /** Sends a request with its own timeout. */
+    public JsonNode send(String method, String path, @Nullable Object body, Duration timeout) {
+        HttpRequest request = request(method, path, body, timeout);
         try {
             for (int attempt = 1; ; attempt++) {
                 HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
@@ -128,9 +133,9 @@ public final class RestClient {
                 || (response.statusCode() == 500 && response.body().contains("a rebalance is expected"));
     }
 
-    private HttpRequest request(String method, String path, @Nullable Object body) {
+    private HttpRequest request(String method, String path, @Nullable Object body, Duration timeout) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.url() + path))
-                .timeout(REQUEST_TIMEOUT)
+                .timeout(timeout)
                 .header("Accept", "application/json")
                 .header("Content-Type", "application/json")
                 .method(

@@ -3,6 +3,7 @@ package dev.millrace.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.millrace.connect.pipeline.DeclarationReader;
 import dev.millrace.connect.pipeline.PipelineFile;
 import dev.millrace.server.assembly.MillraceServer;
 import java.io.IOException;
@@ -35,6 +36,12 @@ class ConfigFolderTest {
         if (name.endsWith(".properties")) {
             assertThatCode(() -> MillraceServer.check(ServerConfig.load(file, List.of())))
                     .doesNotThrowAnyException();
+        } else if (file.getParent().endsWith("connectors")) {
+            assertThat(new DeclarationReader(List.of(), Map.of(), Map.of())
+                            .read(file)
+                            .requireNoErrors()
+                            .connectors())
+                    .hasSize(1);
         } else if (file.getParent().endsWith("pipelines")) {
             assertThat(PipelineFile.read(file, List.of())
                             .resolve(

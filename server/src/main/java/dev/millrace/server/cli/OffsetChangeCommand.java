@@ -1,0 +1,53 @@
+package dev.millrace.server.cli;
+
+import dev.millrace.server.client.RestClient;
+import dev.millrace.server.deploy.StatusWatch;
+import dev.millrace.server.offsets.OffsetChange;
+import dev.millrace.server.offsets.OffsetTarget;
+import dev.millrace.server.offsets.OffsetText;
+import dev.millrace.server.offsets.PartitionChoice;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.cli.Options;
+import org.jspecify.annotations.Nullable;
+
+/** The shared part of the commands that change offsets. */
+abstract class OffsetChangeCommand extends RestCommand {
+    @Override
+    public final String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    Options ownOptions() {
+        return WaitOptions.addTo(new Options().addOption(DeployCommands.dryRunOption()));
+    }
+
+    static Options withChoice(Options options) {
+        return options.addOption(
+                        Command.valued("topic", "TOPIC", "Only this topic of a sink. May be given several times."))
+                .addOption(Command.valued(
+                        "partition", "NUMBER", "Only this partition of a sink. May be given several times."));
+    }
+
+    static PartitionChoice choice(Invocation invocation) throws UsageException {
+        return new PartitionChoice(invocation.values("topic"), invocation.numbers("partition", 0));
+    }
+
+    static Result change(Invocation invocation, RestClient client, OffsetTarget target, @Nullable Long timeMs)
+            throws UsageException, InterruptedException {
+        var change = new OffsetChange(invocation.requiredArgument("NAME"), WaitOptions.watch(invocation, client));
+        boolean dryRun = invocation.has("dry-run");
+        OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
+        List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
+        lines.addAll(dryRun ? List.of("dry run: nothing is changed") : report.notes());
+        report.connectors().forEach(connector -> lines.addAll(connector.lines()));
+        report.errors().forEach(error -> lines.add("error: " + error));
+        return new Result(
+                report,
+                lines,
+                report.errors().isEmpty() && report.connectors().stream().allMatch(StatusWatch.Observed::reached)
+                        ? 0
+                        : 1);
+    }
+}
