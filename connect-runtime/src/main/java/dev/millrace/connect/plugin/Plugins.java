@@ -2,6 +2,7 @@ package dev.millrace.connect.plugin;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -247,7 +248,9 @@ public final class Plugins implements Closeable {
     private @Nullable Plugin onClassPath(PluginType type, String name) {
         try {
             Class<?> found = Class.forName(name, false, parent);
-            return type.base().isAssignableFrom(found) ? new Plugin(name, type, found.getClassLoader()) : null;
+            return type.base().isAssignableFrom(found) && !Modifier.isAbstract(found.getModifiers())
+                    ? new Plugin(name, type, found.getClassLoader())
+                    : null;
         } catch (ClassNotFoundException | LinkageError e) {
             LOG.trace("{} is not on the class path", name, e);
             return null;

@@ -34,10 +34,15 @@ public final class ConnectorPluginsResource {
         return worker.plugins(connectorsOnly);
     }
 
+    public List<ConfigValidation.Definition> config(String plugin) {
+        return worker.pluginConfig(plugin);
+    }
+
     @GET
     @Path("/{plugin}/config")
-    public List<ConfigValidation.Definition> config(@PathParam("plugin") String plugin) {
-        return worker.pluginConfig(plugin);
+    public List<ConfigValidation.Definition> config(
+            @PathParam("plugin") String plugin, @QueryParam("version") @DefaultValue("latest") String version) {
+        return worker.pluginConfig(plugin, version);
     }
 
     @PUT

@@ -91,7 +91,7 @@ public final class ConnectorsResource {
     }
 
     private static URI location(String name) {
-        return UriBuilder.fromUri("/connectors").path(name).build();
+        return UriBuilder.fromUri("/connectors").path("{name}").build(name);
     }
 
     @GET

@@ -1,7 +1,10 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.RequestRefusedException;
@@ -57,8 +60,24 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
     }
 
     private static @Nullable String message(Exception error) {
-        return error instanceof JsonProcessingException json
-                ? "The body is no JSON of the expected form: " + json.getOriginalMessage()
-                : error.getMessage();
+        if (error instanceof WebApplicationException web
+                && String.valueOf(web.getMessage()).startsWith("RESTEASY")) {
+            Response.StatusType status = web.getResponse().getStatusInfo();
+            return "HTTP " + status.getStatusCode() + " " + status.getReasonPhrase();
+        }
+        if (error instanceof JsonProcessingException json) {
+            return "The body is no JSON of the expected form: " + problem(json);
+        }
+        return error.getMessage();
+    }
+
+    /** The parser's own messages quote from the body, which may be a password without its quotation marks. */
+    private static String problem(JsonProcessingException error) {
+        if (error instanceof UnrecognizedPropertyException unknown) {
+            return "the field " + unknown.getPropertyName() + " is none of " + unknown.getKnownPropertyIds();
+        }
+        JsonLocation at = error.getLocation();
+        return (error instanceof MismatchedInputException ? "a value of the wrong type" : "a syntax error")
+                + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr());
     }
 }

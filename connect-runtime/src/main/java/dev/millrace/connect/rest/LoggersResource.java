@@ -1,14 +1,18 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
@@ -28,20 +33,41 @@ import org.jspecify.annotations.Nullable;
 public final class LoggersResource {
 
     private static final String ROOT = "root";
+    private static final Level FATAL = Level.parse(String.valueOf(Level.SEVERE.intValue() + 100));
 
     private static final Map<String, Level> LEVELS = Map.of(
-            "TRACE", Level.FINEST,
-            "DEBUG", Level.FINE,
-            "INFO", Level.INFO,
-            "WARN", Level.WARNING,
-            "ERROR", Level.SEVERE,
-            "FATAL", Level.SEVERE,
-            "OFF", Level.OFF);
+            "TRACE",
+            Level.FINEST,
+            "DEBUG",
+            Level.FINE,
+            "INFO",
+            Level.INFO,
+            "WARN",
+            Level.WARNING,
+            "ERROR",
+            Level.SEVERE,
+            "FATAL",
+            FATAL,
+            "ALL",
+            Level.ALL,
+            "OFF",
+            Level.OFF);
 
     /** Keeps loggers alive with their levels, since the JDK holds them weakly. Guarded by itself. */
     private final Map<String, Logger> held = new ConcurrentHashMap<>();
 
     private final Map<String, Long> modified = new ConcurrentHashMap<>();
+    private final BiConsumer<String, String> setOnAllWorkers;
+
+    /** Serves a process without other workers. */
+    public LoggersResource() {
+        setOnAllWorkers = this::apply;
+    }
+
+    LoggersResource(ConnectWorker worker) {
+        setOnAllWorkers = worker::broadcastLogLevel;
+        worker.onLogLevel(broadcast -> apply(broadcast.logger(), broadcast.level()));
+    }
 
     /**
      * A level.
@@ -87,8 +113,11 @@ public final class LoggersResource {
         if (level == null) {
             return null;
         }
-        if (level.equals(Level.OFF)) {
-            return "OFF";
+        if (level.equals(Level.OFF) || level.equals(Level.ALL)) {
+            return level.getName();
+        }
+        if (level.equals(FATAL)) {
+            return "FATAL";
         }
         int value = level.intValue();
         if (value >= Level.SEVERE.intValue()) {
@@ -103,25 +132,51 @@ public final class LoggersResource {
         return value >= Level.FINE.intValue() ? "DEBUG" : "TRACE";
     }
 
-    /** Sets a level. Returns the affected loggers. */
+    /** Sets a level on this worker, or with {@code scope=cluster} on all running workers (KIP-976). */
     @PUT
     @Path("/{logger}")
-    public List<String> set(@PathParam("logger") String name, @Nullable Map<String, String> body) {
+    public Response set(
+            @PathParam("logger") String name,
+            @QueryParam("scope") @DefaultValue("worker") String scope,
+            @Nullable Map<String, String> body) {
+        if (scope.equalsIgnoreCase("cluster")) {
+            setOnAllWorkers.accept(name, wanted(body));
+            return Response.noContent().build();
+        }
+        return Response.ok(set(name, body)).build();
+    }
+
+    /** Sets a level on this worker. Returns the affected loggers. */
+    public List<String> set(String name, @Nullable Map<String, String> body) {
+        return apply(name, wanted(body));
+    }
+
+    private static String wanted(@Nullable Map<String, String> body) {
         String wanted = body == null ? null : body.get("level");
         if (wanted == null) {
             throw RequestRefusedException.badRequest("Desired 'level' parameter was not specified in request.");
         }
-        Level level = LEVELS.get(wanted.toUpperCase(Locale.ROOT));
-        if (level == null) {
+        if (!LEVELS.containsKey(wanted.toUpperCase(Locale.ROOT))) {
             throw RequestRefusedException.notFound("invalid log level '" + wanted + "'.");
         }
+        return wanted.toUpperCase(Locale.ROOT);
+    }
+
+    /** Sets the level of a logger, and of those below it that have their own. */
+    private List<String> apply(String name, String level) {
         String own = name.equals(ROOT) ? "" : name;
-        Logger logger = Logger.getLogger(own);
-        held.put(own, logger);
-        logger.setLevel(level);
-        modified.put(own, System.currentTimeMillis());
-        return Collections.list(LogManager.getLogManager().getLoggerNames()).stream()
+        held.put(own, Logger.getLogger(own));
+        List<String> affected = Collections.list(LogManager.getLogManager().getLoggerNames()).stream()
                 .filter(candidate -> own.isEmpty() || candidate.equals(own) || candidate.startsWith(own + "."))
+                .toList();
+        for (String candidate : affected) {
+            Logger logger = Logger.getLogger(candidate);
+            if (candidate.equals(own) || logger.getLevel() != null) {
+                logger.setLevel(LEVELS.getOrDefault(level, logger.getLevel()));
+            }
+            modified.put(candidate, System.currentTimeMillis());
+        }
+        return affected.stream()
                 .map(candidate -> candidate.isEmpty() ? ROOT : candidate)
                 .sorted()
                 .toList();

@@ -115,7 +115,9 @@ final class ConfigValidator {
         }
     }
 
-    private ConfigValidation validate(Plugin plugin, Map<String, String> config, boolean pluginChecks) {
+    private ConfigValidation validate(Plugin plugin, Map<String, String> withNulls, boolean pluginChecks) {
+        Map<String, String> config = new LinkedHashMap<>(withNulls);
+        config.values().removeIf(Objects::isNull);
         Connector connector = plugin.newInstance(Connector.class);
         ConfigDef common = ConnectorDefinition.of(plugin, plugins, worker, config);
         ConfigDef own = connector.config();
@@ -138,13 +140,17 @@ final class ConfigValidator {
         } else {
             checkTopics(config, values);
         }
-        config.forEach((name, value) -> {
-            if (value == null) {
-                error(values, name, "Null value can not be supplied as the configuration value.");
-            }
-        });
+
         Map<String, ConfigKey> keys = new LinkedHashMap<>(common.configKeys());
         keys.putAll(own.configKeys());
+        keys.forEach((name, key) -> {
+            if (withNulls.containsKey(name)
+                    && !config.containsKey(name)
+                    && key.hasDefault()
+                    && key.defaultValue != null) {
+                error(values, name, name + " is null: give it a value, or leave it out for its default");
+            }
+        });
         Set<String> groups = new LinkedHashSet<>(common.groups());
         groups.addAll(own.groups());
         List<Setting> settings = settings(keys, values);
@@ -160,6 +166,7 @@ final class ConfigValidator {
         settings.addAll(converters);
         Set<String> known =
                 settings.stream().map(setting -> setting.value().name()).collect(Collectors.toSet());
+        known.addAll(OwnSettings.names());
         ProducerConfig.configNames().forEach(name -> known.add(Clients.PRODUCER_OVERRIDE + name));
         ConsumerConfig.configNames().forEach(name -> known.add(Clients.CONSUMER_OVERRIDE + name));
         AdminClientConfig.configNames().forEach(name -> known.add(Clients.ADMIN_OVERRIDE + name));
@@ -239,7 +246,9 @@ final class ConfigValidator {
             return;
         }
         try {
-            plugins.find(type, name, setting).newInstance(type.base());
+            Plugin plugin = plugins.find(type, name, setting);
+            plugin.newInstance(type.base());
+            values.computeIfAbsent(setting, ConfigValue::new).value(plugin.publicName());
         } catch (ConnectException e) {
             error(values, setting, e.getMessage());
         }
@@ -292,7 +301,7 @@ final class ConfigValidator {
                 config.getOrDefault(ConnectorDefinition.DLQ_TOPIC, "").trim();
         if (topics.isEmpty() == regex.isEmpty()) {
             String message = topics.isEmpty()
-                    ? "Must configure one of topics or topics.regex."
+                    ? "Must configure one of topics or topics.regex"
                     : "topics and topics.regex are mutually exclusive options, but both are set.";
             error(values, ConnectorDefinition.TOPICS, message);
             error(values, ConnectorDefinition.TOPICS_REGEX, message);
@@ -307,7 +316,7 @@ final class ConfigValidator {
         if (!deadLetters.isEmpty() && readsItsOwn) {
             error(
                     values,
-                    ConnectorDefinition.DLQ_TOPIC,
+                    topics.contains(deadLetters) ? ConnectorDefinition.TOPICS : ConnectorDefinition.TOPICS_REGEX,
                     "The dead letter queue topic " + deadLetters
                             + " may not be among the topics that the connector reads.");
         }

@@ -5,6 +5,7 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
@@ -23,6 +24,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectWorker implements AutoCloseable {
 
     private final WorkerConfig config;
+    private final RestExtensions restExtensions;
     private volatile @Nullable RunningWorker running;
     private volatile boolean closed;
     private volatile Consumer<Broadcast.LogLevel> onLogLevel = level -> {};
@@ -44,6 +47,7 @@ public final class ConnectWorker implements AutoCloseable {
     /** Stores the config. {@link #start} starts the worker. */
     public ConnectWorker(WorkerConfig config) {
         this.config = config;
+        this.restExtensions = new RestExtensions(config);
     }
 
     /**
@@ -68,6 +72,7 @@ public final class ConnectWorker implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        restExtensions.close();
         RunningWorker worker = running;
         if (worker != null) {
             worker.close();
@@ -106,6 +111,10 @@ public final class ConnectWorker implements AutoCloseable {
         return config;
     }
 
+    public RestExtensions restExtensions() {
+        return restExtensions;
+    }
+
     public String clusterId() {
         return worker().clusterId();
     }
@@ -120,9 +129,14 @@ public final class ConnectWorker implements AutoCloseable {
     }
 
     private ConnectorPlan plan(String name) {
+        return plan(name, "Connector " + name + " not found");
+    }
+
+    /** Kafka Connect has several messages for a missing connector, and scripts match them. */
+    private ConnectorPlan plan(String name, String missing) {
         ConnectorPlan plan = worker().storage().plan().image().connector(name);
         if (plan == null) {
-            throw RequestRefusedException.notFound("Connector " + name + " not found");
+            throw RequestRefusedException.notFound(missing);
         }
         return plan;
     }
@@ -143,9 +157,9 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Creates a connector. Refused with 400 when the config is invalid, and with 409 when the name exists. */
     public ConnectorInfo create(String name, Map<String, String> connectorConfig, @Nullable TargetState initial) {
-        Map<String, String> named = named(name, connectorConfig);
-        ConfigValidator.requireValid(name, validate(named));
-        execute(new PlanCommand.CreateConnector(name, named, initial));
+        Map<String, String> stored = toStore(name, connectorConfig);
+        execute(new PlanCommand.CreateConnector(name, stored, initial));
+        ConfigSecrets.of(this).warnIfReadable(stored);
         return connector(name);
     }
 
@@ -158,10 +172,10 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Creates or replaces a connector. Refused with 400 when the config is invalid. */
     public Put put(String name, Map<String, String> connectorConfig) {
-        Map<String, String> named = named(name, connectorConfig);
-        ConfigValidator.requireValid(name, validate(named));
+        Map<String, String> stored = toStore(name, connectorConfig);
         boolean created = worker().storage().plan().image().connector(name) == null;
-        execute(new PlanCommand.PutConnector(name, named));
+        execute(new PlanCommand.PutConnector(name, stored));
+        ConfigSecrets.of(this).warnIfReadable(stored);
         return new Put(created, connector(name));
     }
 
@@ -176,6 +190,21 @@ public final class ConnectWorker implements AutoCloseable {
             }
         });
         return put(name, patched).connector();
+    }
+
+    /** Validates a config, and returns its form for the config topic. */
+    private Map<String, String> toStore(String name, Map<String, String> connectorConfig) {
+        Map<String, String> complete = withStoredSecrets(named(name, connectorConfig));
+        ConfigValidator.requireValid(name, worker().validator().validate(complete));
+        complete.values().removeIf(Objects::isNull);
+        return ConfigSecrets.of(this).toStore(complete);
+    }
+
+    private Map<String, String> withStoredSecrets(Map<String, String> connectorConfig) {
+        String name = connectorConfig.get(ConnectorDefinition.NAME);
+        ConnectorPlan stored =
+                name == null ? null : worker().storage().plan().image().connector(name);
+        return ConfigSecrets.of(this).withStoredValues(connectorConfig, stored == null ? null : stored.config());
     }
 
     private static Map<String, String> named(String name, Map<String, String> connectorConfig) {
@@ -232,12 +261,13 @@ public final class ConnectWorker implements AutoCloseable {
         execute(new PlanCommand.RemoveConnector(name));
     }
 
+    /** Returns the config as it is stored. {@link ConfigSecrets#shown(Map)} masks its secrets. */
     public Map<String, String> config(String name) {
         return plan(name).config();
     }
 
     public ConnectorStatus status(String name) {
-        ConnectorPlan plan = plan(name);
+        ConnectorPlan plan = plan(name, "No status found for connector " + name);
         return worker().statuses().status(plan, type(plan.config()));
     }
 
@@ -263,20 +293,25 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Sets the target state. Returns when it is stored; the tasks follow later. */
     public void setTargetState(String name, TargetState target) {
+        catchUp();
+        plan(name, "Unknown connector " + name);
         execute(new PlanCommand.SetTargetState(name, target));
     }
 
     /** Restarts the connector and, depending on the flags, its tasks (KIP-745). Returns the parts to be restarted. */
     public ConnectorStatus restart(String name, boolean includeTasks, boolean onlyFailed) {
         var request = new Broadcast.Restart(name, null, includeTasks, onlyFailed);
-        ConnectorStatus status =
-                worker().statuses().restarting(request, type(plan(name).config()));
+        ConnectorStatus status = worker().statuses()
+                .restarting(
+                        request, type(plan(name, "Unknown connector: " + name).config()));
         writable().broadcast(request);
         return status;
     }
 
     public void restart(TaskId id) {
-        if (!plan(id.connector()).tasks().contains(id)) {
+        if (!plan(id.connector(), "Unknown connector: " + id.connector())
+                .tasks()
+                .contains(id)) {
             throw RequestRefusedException.notFound("Unknown task: " + id);
         }
         writable().broadcast(new Broadcast.Restart(id.connector(), id.task(), true, false));
@@ -291,6 +326,10 @@ public final class ConnectWorker implements AutoCloseable {
         if (offsets.offsets() == null || offsets.offsets().isEmpty()) {
             throw RequestRefusedException.badRequest(
                     "Partitions / offsets need to be provided for an alter offsets request");
+        }
+        if (offsets.offsets().stream().anyMatch(Objects::isNull)) {
+            throw RequestRefusedException.badRequest(
+                    "offsets contains null: give each entry a partition and an offset");
         }
         return worker().offsetRequests().alter(name, stopped(name).config(), offsets);
     }
@@ -316,7 +355,6 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the topics that the connector has used since its creation or the last reset (KIP-558). */
     public Set<String> topics(String name) {
         requireTopicTracking();
-        plan(name);
         return worker().storage().statuses().topics(name);
     }
 
@@ -325,7 +363,6 @@ public final class ConnectWorker implements AutoCloseable {
         if (!config.topicTrackingReset()) {
             throw new RequestRefusedException(403, "Topic tracking reset is disabled.");
         }
-        plan(name);
         worker().storage().statuses().removeTopics(worker().storage().log(), name);
     }
 
@@ -341,15 +378,7 @@ public final class ConnectWorker implements AutoCloseable {
      * @param connectorsOnly whether to leave out converters, transformations and predicates
      */
     public List<PluginInfo> plugins(boolean connectorsOnly) {
-        List<PluginType> types = connectorsOnly
-                ? List.of(PluginType.SINK, PluginType.SOURCE)
-                : List.of(
-                        PluginType.SINK,
-                        PluginType.SOURCE,
-                        PluginType.TRANSFORMATION,
-                        PluginType.PREDICATE,
-                        PluginType.CONVERTER,
-                        PluginType.HEADER_CONVERTER);
+        List<PluginType> types = connectorsOnly ? List.of(PluginType.SINK, PluginType.SOURCE) : PluginDefinition.LISTED;
         Plugins plugins = worker().pluginRegistry();
         return types.stream()
                 .flatMap(type -> plugins.of(type).stream())
@@ -359,16 +388,23 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Returns the settings of a plugin, by class name or alias: its own, and for a connector also the common ones. */
     public List<ConfigValidation.Definition> pluginConfig(String plugin) {
+        return pluginConfig(plugin, "latest");
+    }
+
+    /** Returns the settings of a plugin that has this version, or one in this range (KIP-891). */
+    public List<ConfigValidation.Definition> pluginConfig(String plugin, String version) {
         try {
-            return worker().validator().definitions(worker().pluginRegistry().findAny(plugin));
+            Plugin found = worker().pluginRegistry().findAny(plugin);
+            PluginDefinition.requireListed(found, version);
+            return worker().validator().definitions(found);
         } catch (PluginNotFoundException e) {
             throw RequestRefusedException.notFound(e.getMessage());
         }
     }
 
-    /** Validates a config. The plugin's own validation runs on the caller's thread. */
+    /** Validates a config. As in {@link #put}, {@code [hidden]} stands for the stored secret. */
     public ConfigValidation validate(Map<String, String> connectorConfig) {
-        return worker().validator().validate(connectorConfig);
+        return worker().validator().validate(withStoredSecrets(connectorConfig));
     }
 
     /** Returns the class loader of a connector's plugin. */

@@ -58,6 +58,7 @@ final class ConnectorDefinition {
             addSink(definition);
         }
         ChainDefinition.add(definition, plugins, config);
+        OwnSettings.addUsed(definition, config);
         return definition;
     }
 
@@ -74,7 +75,7 @@ final class ConnectorDefinition {
                 NAME,
                 ConfigDef.Type.STRING,
                 ConfigDef.NO_DEFAULT_VALUE,
-                SettingRules.nonEmpty(),
+                ConfigDef.NonEmptyStringWithoutControlChars.nonEmptyStringWithoutControlChars(),
                 Importance.HIGH,
                 Width.MEDIUM,
                 "Connector name",
@@ -282,7 +283,7 @@ final class ConnectorDefinition {
                         "offsets.storage.topic",
                         ConfigDef.Type.STRING,
                         null,
-                        SettingRules.nonEmpty(),
+                        new ConfigDef.NonEmptyString(),
                         Importance.LOW,
                         Width.LONG,
                         "Offsets topic",
@@ -400,13 +401,14 @@ final class ConnectorDefinition {
                 "Whether skipped records get headers with the error.");
     }
 
-    /** Returns the items of a list setting. */
+    /** Returns the distinct items of a list setting. */
     static List<String> list(@Nullable String text) {
         return text == null
                 ? List.of()
                 : Arrays.stream(text.split(","))
                         .map(String::trim)
                         .filter(part -> !part.isEmpty())
+                        .distinct()
                         .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -39,14 +38,21 @@ final class OffsetRequests {
     private final Admin admin;
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
+    private final PluginCalls calls;
 
     OffsetRequests(
-            WorkerStorage storage, SourceStorage sources, Admin admin, ConfiguredPlugins plugins, Secrets secrets) {
+            WorkerStorage storage,
+            SourceStorage sources,
+            Admin admin,
+            ConfiguredPlugins plugins,
+            Secrets secrets,
+            PluginCalls calls) {
         this.storage = storage;
         this.sources = sources;
         this.admin = admin;
         this.plugins = plugins;
         this.secrets = secrets;
+        this.calls = calls;
     }
 
     ConnectorOffsets show(String connector, Map<String, String> config) {
@@ -168,6 +174,9 @@ final class OffsetRequests {
     }
 
     private static TopicPartition partition(ConnectorOffsets.Entry entry) {
+        if (entry.partition() == null) {
+            throw wrongSinkOffset(entry);
+        }
         Object topic = entry.partition().get(TOPIC);
         Object partition = entry.partition().get(PARTITION);
         try {
@@ -185,7 +194,11 @@ final class OffsetRequests {
             return null;
         }
         try {
-            return Long.parseLong(String.valueOf(entry.offset().get(OFFSET)));
+            long offset = Long.parseLong(String.valueOf(entry.offset().get(OFFSET)));
+            if (offset < 0) {
+                throw RequestRefusedException.badRequest(OFFSET + " is " + offset + ": set it to 0 or more");
+            }
+            return offset;
         } catch (NumberFormatException e) {
             throw wrongSinkOffset(entry);
         }
@@ -214,8 +227,12 @@ final class OffsetRequests {
 
     private boolean ask(Map<String, String> config, Question question) {
         Plugin plugin = plugins.connector(config);
-        try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
-            return question.ask(plugin.newInstance(Connector.class), secrets.resolve(config));
+        try {
+            return calls.call(
+                    plugin,
+                    "alterOffsets",
+                    config,
+                    () -> question.ask(plugin.newInstance(Connector.class), secrets.resolve(config)));
         } catch (UnsupportedOperationException e) {
             throw RequestRefusedException.badRequest("Failed to modify offsets because " + plugin.className()
                     + " does not support it: " + e.getMessage());

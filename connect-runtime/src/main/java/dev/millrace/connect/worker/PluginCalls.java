@@ -55,7 +55,7 @@ final class PluginCalls {
     private final Set<Call> abandoned = ConcurrentHashMap.newKeySet();
 
     PluginCalls(WorkerConfig worker) {
-        this(new Limits(RequestSettings.of(worker).pluginCallTimeout(), CALLS_PER_PLUGIN, STALL), CALLERS);
+        this(new Limits(worker.requests().pluginCallTimeout(), CALLS_PER_PLUGIN, STALL), CALLERS);
     }
 
     PluginCalls(Limits limits, CallPermits callers) {

@@ -1,7 +1,12 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.PluginVersions;
+import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.storage.Converter;
@@ -13,7 +18,33 @@ import org.jspecify.annotations.Nullable;
 /** Reads the settings that a plugin defines, whatever its type. */
 final class PluginDefinition {
 
+    /** The types of plugins that a connector's config can name. */
+    static final List<PluginType> LISTED = List.of(
+            PluginType.SINK,
+            PluginType.SOURCE,
+            PluginType.TRANSFORMATION,
+            PluginType.PREDICATE,
+            PluginType.CONVERTER,
+            PluginType.HEADER_CONVERTER);
+
     private PluginDefinition() {}
+
+    /** Refuses a plugin of another type or version with status 400. */
+    static void requireListed(Plugin plugin, String requirement) {
+        if (!LISTED.contains(plugin.type())) {
+            throw RequestRefusedException.badRequest(plugin.className() + " is a "
+                    + plugin.type().title() + ": name a connector, converter, transformation or predicate");
+        }
+        String version = Objects.requireNonNullElse(plugin.version(), "undefined");
+        try {
+            if (!PluginVersions.matches(version, requirement)) {
+                throw RequestRefusedException.badRequest(
+                        "The worker has version " + version + " of " + plugin.className() + ", not " + requirement);
+            }
+        } catch (ConfigException e) {
+            throw RequestRefusedException.badRequest(e.getMessage());
+        }
+    }
 
     static ConfigDef of(Plugin plugin) {
         ConfigDef definition = plugin.ask(PluginDefinition::definition);

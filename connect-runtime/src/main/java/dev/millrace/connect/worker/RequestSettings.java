@@ -3,7 +3,6 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.secret.EncryptedValues;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -52,9 +51,7 @@ record RequestSettings(
      *
      * @throws ConfigException when a key is malformed
      */
-    static RequestSettings of(WorkerConfig worker) {
-        var parsed = new AbstractConfig(
-                define(new ConfigDef()), worker.withPrefix(""), Map.of(WorkerConfig.CONFIG_PROVIDERS, ""), false);
+    static RequestSettings of(AbstractConfig parsed) {
         Password keys = parsed.getPassword(EncryptedValues.KEYS);
         return new RequestSettings(
                 Duration.ofMillis(parsed.getLong(PLUGIN_CALL_TIMEOUT_MS)),

@@ -90,7 +90,7 @@ final class RunningWorker implements AutoCloseable {
         this.metrics = new Metrics();
         this.validator = new ConfigValidator(config, registry, plugins, secrets, clients);
         this.sources = new SourceStorage(config, storage, clients, admin, plugins, secrets);
-        this.offsetRequests = new OffsetRequests(storage, sources, admin, plugins, secrets);
+        this.offsetRequests = new OffsetRequests(storage, sources, admin, plugins, secrets, new PluginCalls(config));
         TaskFactory parts =
                 new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, clock);
         this.group = config.group().enabled()

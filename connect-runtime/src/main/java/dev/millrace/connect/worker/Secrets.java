@@ -45,7 +45,7 @@ final class Secrets implements AutoCloseable {
     private final KnownSecrets known = new KnownSecrets();
 
     Secrets(WorkerConfig config, Plugins plugins) {
-        RequestSettings settings = RequestSettings.of(config);
+        RequestSettings settings = config.requests();
         Map<String, ConfigProvider> byName = providers(config, plugins);
         byName.put(EncryptedValues.NAME, settings.encrypted());
         providers = List.copyOf(byName.values());

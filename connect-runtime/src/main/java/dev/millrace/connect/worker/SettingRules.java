@@ -13,17 +13,6 @@ final class SettingRules {
 
     private SettingRules() {}
 
-    static ConfigDef.Validator nonEmpty() {
-        return ConfigDef.LambdaValidator.with(
-                (name, value) -> {
-                    if (value instanceof String text
-                            && (text.isBlank() || text.chars().anyMatch(Character::isISOControl))) {
-                        throw new ConfigException(name, value, "must be a text without control characters");
-                    }
-                },
-                () -> "non-empty string without ISO control characters");
-    }
-
     static ConfigDef.Validator distinct() {
         return ConfigDef.LambdaValidator.with(
                 (name, value) -> {
@@ -48,7 +37,7 @@ final class SettingRules {
         return ConfigDef.LambdaValidator.with(
                 (name, value) -> {
                     if (value instanceof Number number && number.longValue() < 0) {
-                        throw new ConfigException(name, value, "must be at least 0");
+                        throw new ConfigException(name, value, "Value must be at least 0");
                     }
                 },
                 () -> "[0,...]");

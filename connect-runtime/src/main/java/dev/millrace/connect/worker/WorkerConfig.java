@@ -18,6 +18,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a worker, with the names and meanings of Kafka Connect's distributed worker. Differences: the group id,
@@ -207,14 +208,14 @@ public final class WorkerConfig {
                     Importance.LOW,
                     "Port in this worker's id. Default: the port of the REST listener.");
 
-    private static final ConfigDef DEFINITION = RestartPolicy.define(GroupSettings.define(new ConfigDef(OWN)));
+    private static final ConfigDef DEFINITION =
+            RequestSettings.define(RestartPolicy.define(GroupSettings.define(new ConfigDef(OWN))));
 
     /** Settings of Kafka Connect without effect here. They are accepted, so that its files can be used. */
     private static final Set<String> UNUSED = Set.of(
             "listeners",
             "admin.listeners",
             "rest.advertised.listener",
-            "rest.extension.classes",
             "access.control.allow.origin",
             "access.control.allow.methods",
             "response.http.headers.config",
@@ -255,10 +256,12 @@ public final class WorkerConfig {
 
     private final AbstractConfig parsed;
     private final GroupSettings group;
+    private final RequestSettings requests;
 
     private WorkerConfig(AbstractConfig parsed) {
         this.parsed = parsed;
         this.group = GroupSettings.of(parsed);
+        this.requests = RequestSettings.of(parsed);
     }
 
     /**
@@ -272,12 +275,19 @@ public final class WorkerConfig {
         known.addAll(AdminClientConfig.configNames());
         known.addAll(ConsumerConfig.configNames());
         known.addAll(ProducerConfig.configNames());
+        // A REST extension reads its settings from the worker's, and does not define them.
+        boolean extended =
+                !settings.getOrDefault(RequestSettings.REST_EXTENSIONS, "").isBlank();
         for (String key : settings.keySet()) {
             if (!known.contains(key) && PREFIXES.stream().noneMatch(key::startsWith)) {
-                throw new ConfigException("Unknown worker setting \"" + key + "\""
+                String problem = "Unknown worker setting \"" + key + "\""
                         + NearestName.of(key, known)
                                 .map(near -> ": did you mean \"" + near + "\"?")
-                                .orElse(": remove it, or check its spelling."));
+                                .orElse(": remove it, or check its spelling.");
+                if (!extended) {
+                    throw new ConfigException(problem);
+                }
+                LoggerFactory.getLogger(WorkerConfig.class).warn("{} Only REST extensions receive it.", problem);
             }
         }
         return withoutReferences(WorkerReferences.resolve(settings));
@@ -310,6 +320,10 @@ public final class WorkerConfig {
 
     public String groupId() {
         return parsed.getString(GROUP_ID);
+    }
+
+    RequestSettings requests() {
+        return requests;
     }
 
     GroupSettings group() {

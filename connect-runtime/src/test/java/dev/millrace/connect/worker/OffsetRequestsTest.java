@@ -64,7 +64,8 @@ class OffsetRequestsTest {
                     new SourceStorage(worker, storage, clients, NO_ADMIN, plugins, secrets),
                     NO_ADMIN,
                     plugins,
-                    secrets);
+                    secrets,
+                    new PluginCalls(worker));
             return requests.alter("numbers", config, new ObjectMapper().readValue(json, ConnectorOffsets.class));
         }
     }
