@@ -82,12 +82,14 @@ public final class ServerConfig {
     /**
      * Loads settings.
      *
-     * @param file a properties file, such as Apache Kafka's server.properties; null for none
+     * @param file a properties file, such as Apache Kafka's server.properties or connect-distributed.properties; null for none
      * @param overrides {@code key=value}, which override the file
      * @throws UserError when the file can't be read or an override has another form
      */
     public static ServerConfig load(@Nullable Path file, List<String> overrides) {
-        return of(file == null ? WITHOUT_FILE : PropertiesFile.read(file), parseOverrides(overrides));
+        return of(
+                file == null ? WITHOUT_FILE : WorkerFile.toServerSettings(PropertiesFile.read(file)),
+                parseOverrides(overrides));
     }
 
     /**

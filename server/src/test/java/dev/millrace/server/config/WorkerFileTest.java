@@ -1,0 +1,28 @@
+package dev.millrace.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerFileTest {
+    @Test
+    void a_file_of_kafka_connect_starts_a_worker_with_kafkas_guarantee(@TempDir Path folder) throws IOException {
+        Path file = Files.write(
+                folder.resolve("connect-distributed.properties"),
+                List.of("bootstrap.servers=broker:9092", "config.storage.topic=configs", "listeners=HTTP://:8084"));
+
+        ServerConfig settings = ServerConfig.load(file, List.of());
+
+        assertThat(settings.roles()).containsExactly(Role.CONNECT);
+        assertThat(settings.httpListeners()).isEqualTo("http://:8084");
+        assertThat(settings.bootstrapServers()).isEqualTo("broker:9092");
+        assertThat(settings.connect())
+                .isEqualTo(Map.of("config.storage.topic", "configs", "exactly.once.source.support", "disabled"));
+    }
+}
