@@ -24,6 +24,14 @@ public record DeclaredConnector(
         int line,
         Map<String, Integer> lines) {
 
+    public DeclaredConnector {
+        // No URL can address these names.
+        if (name.strip().matches("\\.{0,2}")) {
+            throw new PipelineException(file + ":" + lines.getOrDefault("name", line) + ": no connector can be called '"
+                    + name + "': choose another name");
+        }
+    }
+
     /** Returns the line of a setting, or that of the connector when the file lacks the setting. */
     public int lineOf(String setting) {
         return lines.getOrDefault(setting, line);
@@ -44,10 +52,7 @@ public record DeclaredConnector(
         config.put("name", name);
         var connector = new DeclaredConnector(
                 name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines));
-        if (name.matches("\\.{0,2}")) {
-            throw new PipelineException(
-                    connector.where("name") + ": no connector can be called '" + name + "': choose another name");
-        }
+
         if (!config.containsKey("connector.class")) {
             Optional<String> near = NearestName.of("connector.class", config.keySet());
             throw new PipelineException(connector.where(near.orElse("")) + ": connector.class is missing: "

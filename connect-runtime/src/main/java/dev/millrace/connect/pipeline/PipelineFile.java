@@ -226,7 +226,7 @@ public final class PipelineFile {
                     throw new PipelineException(
                             file + ": variable '" + name + "' has no default: pass --set " + name + "=…");
                 }
-                values.put(name, Variables.fill(value, values, file + ": variables." + name));
+                values.put(name, Variables.fill(value, values, at(List.of("variables", name)) + ": variables." + name));
             }
         });
         return values;

@@ -73,7 +73,8 @@ public final class Deployments {
                     cluster,
                     new ApplyRequest(
                             newest.deployment(),
-                            List.of(new ApplyRequest.Wanted(name, cluster.reveal(revision.config()), newest.state())),
+                            List.of(new ApplyRequest.Wanted(
+                                    name, cluster.comparable(revision.config()), newest.state())),
                             List.of(),
                             dryRun ? Set.of(ApplyRequest.Flag.DRY_RUN) : Set.of()));
         });
@@ -104,8 +105,8 @@ public final class Deployments {
                     Change.Setting.between(previous, config, cluster::mask)));
             previous = config;
         }
-        if (entries.isEmpty()) {
-            cluster.plan(name);
+        if (entries.isEmpty() && !cluster.plans().containsKey(name)) {
+            throw RequestRefusedException.notFound("no connector " + name + ": millrace get lists them");
         }
         return new ConnectorHistory(entries, cluster.history().offsets(name));
     }

@@ -51,14 +51,10 @@ final class WorkerCluster implements ConnectCluster {
         return worker.worker().storage().plan().image().connectors();
     }
 
-    Map<String, String> reveal(Map<String, String> stored) {
-        return secrets.revealed(stored);
-    }
-
     /** Reveals a config, unless the worker lacks its key. A retired key must not block later deployments. */
     Map<String, String> comparable(Map<String, String> stored) {
         try {
-            return reveal(stored);
+            return secrets.revealed(stored);
         } catch (ConfigException e) {
             LOG.debug("A config stays encrypted: error={}", e.getMessage());
             return stored;
@@ -67,7 +63,7 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public Map<String, String> mask(Map<String, String> config) {
-        return secrets.shown(config);
+        return secrets.masked(config);
     }
 
     @Override
