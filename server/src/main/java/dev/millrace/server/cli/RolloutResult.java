@@ -1,7 +1,5 @@
 package dev.millrace.server.cli;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.Problem;
