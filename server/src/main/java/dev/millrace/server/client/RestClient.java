@@ -24,7 +24,7 @@ public final class RestClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Longer than the 90 s after which Kafka Connect answers with its own error. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
 
     private static final int REBALANCE_ATTEMPTS_MAX = 60;
     private static final long REBALANCE_BACKOFF_MS = 500;
