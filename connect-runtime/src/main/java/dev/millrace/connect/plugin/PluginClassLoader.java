@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PluginClassLoader extends ExitGuardClassLoader {
 
+    private static final String SERVICES = "META-INF/services/";
+
     static {
         registerAsParallelCapable();
     }
@@ -89,7 +91,18 @@ final class PluginClassLoader extends ExitGuardClassLoader {
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> resources = new ArrayList<>(Collections.list(findResources(name)));
-        resources.addAll(Collections.list(getParent().getResources(name)));
+        if (!isServiceOfOwnType(name)) {
+            resources.addAll(Collections.list(getParent().getResources(name)));
+        }
         return Collections.enumeration(resources);
+    }
+
+    /** The worker's providers implement the worker's copy of a type, such as Jackson's Module, and fail the plugin's look-up. */
+    private boolean isServiceOfOwnType(String resource) {
+        if (!resource.startsWith(SERVICES)) {
+            return false;
+        }
+        String type = resource.substring(SERVICES.length());
+        return !SharedClasses.isShared(type) && findResource(type.replace('.', '/') + ".class") != null;
     }
 }

@@ -14,6 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -98,6 +100,23 @@ record PluginLocation(Path path, List<Path> parts) {
         });
         Collections.sort(archives);
         return archives;
+    }
+
+    /** Returns whether one of Millrace's own archives declares that its service files name all plugins. That saves the scan. */
+    boolean declaresAllServices() {
+        return parts.stream()
+                .filter(part -> isArchive(part) && part.getFileName().toString().startsWith("millrace-"))
+                .anyMatch(PluginLocation::declaresAllServices);
+    }
+
+    private static boolean declaresAllServices(Path archive) {
+        try (var jar = new JarFile(archive.toFile(), false)) {
+            Manifest manifest = jar.getManifest();
+            return manifest != null
+                    && "complete".equals(manifest.getMainAttributes().getValue("Millrace-Plugin-Services"));
+        } catch (IOException e) {
+            return false; // The scan reports the archive.
+        }
     }
 
     List<URL> urls() {

@@ -90,7 +90,7 @@ public final class Plugins implements Closeable {
         PluginClassLoader loader = new PluginClassLoader(location.path(), location.urls(), parent, kafkaRuntime);
         loaders.add(loader);
         Set<String> services = mode.equals("only_scan") ? Set.of() : addServices(loader);
-        if (!mode.equals("service_load")) {
+        if (!mode.equals("service_load") && (services.isEmpty() || !location.declaresAllServices())) {
             addFound(location, loader, services, mode);
         }
     }

@@ -166,13 +166,18 @@ public final class LoggersResource {
     private List<String> apply(String name, String level) {
         String own = name.equals(ROOT) ? "" : name;
         held.put(own, Logger.getLogger(own));
+        Level wanted = LEVELS.get(level);
+        if (wanted == null) {
+            return List.of(); // Another product has broadcast a level that is unknown here.
+        }
         List<String> affected = Collections.list(LogManager.getLogManager().getLoggerNames()).stream()
                 .filter(candidate -> own.isEmpty() || candidate.equals(own) || candidate.startsWith(own + "."))
+                .filter(candidate -> !wanted.equals(Logger.getLogger(candidate).getLevel()))
                 .toList();
         for (String candidate : affected) {
             Logger logger = Logger.getLogger(candidate);
             if (candidate.equals(own) || logger.getLevel() != null) {
-                logger.setLevel(LEVELS.getOrDefault(level, logger.getLevel()));
+                logger.setLevel(wanted);
             }
             modified.put(candidate, System.currentTimeMillis());
         }

@@ -143,12 +143,11 @@ final class ConfigValidator {
 
         Map<String, ConfigKey> keys = new LinkedHashMap<>(common.configKeys());
         keys.putAll(own.configKeys());
-        keys.forEach((name, key) -> {
-            if (withNulls.containsKey(name)
-                    && !config.containsKey(name)
-                    && key.hasDefault()
-                    && key.defaultValue != null) {
-                error(values, name, name + " is null: give it a value, or leave it out for its default");
+        withNulls.forEach((name, value) -> {
+            ConfigKey key = own.configKeys().get(name);
+            if (value == null && (key == null || key.defaultValue != null)) {
+                error(values, name, "Null value can not be supplied as the configuration value.");
+                values.computeIfAbsent(name, ConfigValue::new).value(null);
             }
         });
         Set<String> groups = new LinkedHashSet<>(common.groups());
@@ -251,6 +250,7 @@ final class ConfigValidator {
             values.computeIfAbsent(setting, ConfigValue::new).value(plugin.publicName());
         } catch (ConnectException e) {
             error(values, setting, e.getMessage());
+            values.computeIfAbsent(setting, ConfigValue::new).value(null);
         }
     }
 
@@ -415,9 +415,7 @@ final class ConfigValidator {
         Map<String, ConfigKey> keys =
                 new LinkedHashMap<>(PluginDefinition.of(plugin).configKeys());
         if (PluginType.CONNECTORS.contains(plugin.type())) {
-            ConnectorDefinition.of(plugin, plugins, worker, Map.of())
-                    .configKeys()
-                    .forEach(keys::putIfAbsent);
+            ConnectorDefinition.of(plugin, plugins, null, Map.of()).configKeys().forEach(keys::putIfAbsent);
         }
         return keys.values().stream().map(ConfigValidator::definition).toList();
     }
@@ -458,7 +456,8 @@ final class ConfigValidator {
         if (value == null) {
             return null;
         }
-        return type == null ? value.toString() : ConfigDef.convertToString(value, type);
+        boolean unparsed = value instanceof String && type != ConfigDef.Type.PASSWORD;
+        return type == null || unparsed ? value.toString() : ConfigDef.convertToString(value, type);
     }
 
     /**

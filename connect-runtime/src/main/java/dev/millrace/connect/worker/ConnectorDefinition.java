@@ -48,8 +48,9 @@ final class ConnectorDefinition {
      * Returns the definition for a config.
      *
      * @param plugin the connector that the config names
+     * @param worker gives the default converters; null for none
      */
-    static ConfigDef of(Plugin plugin, Plugins plugins, WorkerConfig worker, Map<String, String> config) {
+    static ConfigDef of(Plugin plugin, Plugins plugins, @Nullable WorkerConfig worker, Map<String, String> config) {
         ConfigDef definition = new ConfigDef();
         addCommon(definition, new PluginSettings(definition, plugins), plugin, worker, config);
         if (plugin.type() == PluginType.SOURCE) {
@@ -66,7 +67,7 @@ final class ConnectorDefinition {
             ConfigDef definition,
             PluginSettings named,
             Plugin plugin,
-            WorkerConfig worker,
+            @Nullable WorkerConfig worker,
             Map<String, String> config) {
         SettingGroup common = new SettingGroup(COMMON);
         SettingGroup errors = new SettingGroup(ERRORS);
@@ -117,9 +118,16 @@ final class ConnectorDefinition {
                 Width.SHORT,
                 "Enforce tasks max",
                 "Whether a connector with more tasks than tasks.max fails (KIP-1004).");
-        addConverter(named, common, "key", PluginType.CONVERTER, worker.keyConverter(), config);
-        addConverter(named, common, "value", PluginType.CONVERTER, worker.valueConverter(), config);
-        addConverter(named, common, "header", PluginType.HEADER_CONVERTER, worker.headerConverter(), config);
+        addConverter(named, common, "key", PluginType.CONVERTER, worker == null ? null : worker.keyConverter(), config);
+        addConverter(
+                named, common, "value", PluginType.CONVERTER, worker == null ? null : worker.valueConverter(), config);
+        addConverter(
+                named,
+                common,
+                "header",
+                PluginType.HEADER_CONVERTER,
+                worker == null ? null : worker.headerConverter(),
+                config);
         common.under("Transforms")
                 .add(
                         definition,
@@ -214,7 +222,7 @@ final class ConnectorDefinition {
             SettingGroup group,
             String part,
             PluginType type,
-            String standard,
+            @Nullable String standard,
             Map<String, String> config) {
         String key = part + ".converter";
         String title = part.substring(0, 1).toUpperCase(Locale.ROOT) + part.substring(1) + " converter";

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.CopiedSecrets;
@@ -149,7 +150,7 @@ final class Secrets implements AutoCloseable {
             } catch (IOException e) {
                 LOG.warn(
                         "Config provider {} does not close: {}",
-                        provider.getClass().getName(),
+                        PluginProxy.classOf(provider).getName(),
                         e.getMessage());
             }
         }
