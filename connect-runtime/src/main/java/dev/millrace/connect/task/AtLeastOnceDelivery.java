@@ -5,9 +5,12 @@ import dev.millrace.connect.task.SubmittedRecords.Offsets;
 import dev.millrace.connect.task.SubmittedRecords.Submitted;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -50,6 +53,10 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     private final Runnable commit = this::commitOffsets;
     private final Duration closeTimeout;
     private final SubmittedRecords submitted = new SubmittedRecords();
+    private final @Nullable SourceDeadLetters deadLetters;
+
+    /** Sends of dead letters that wait for the task's thread: a send may block, and the producer's thread must not. */
+    private final Queue<Runnable> lateLetters = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable Throwable failure;
     private volatile boolean commitAsked;
@@ -74,6 +81,7 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
         this.errors = settings.errors();
         this.policy = settings.policy();
         this.counters = settings.counters();
+        this.deadLetters = settings.deadLetters();
         this.schedule = schedule;
         this.closeTimeout = closeTimeout;
     }
@@ -106,19 +114,60 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
             SourceRecord original, ProducerRecord<byte[], byte[]> record, Submitted token, Exception error) {
         if (!policy.tolerateAll() || !speaksOfRecord(error)) {
             counters.fail(error);
-            if (failure == null) {
-                failure = new ConnectException(
-                        "Cannot write to topic " + record.topic() + ": " + error.getMessage(), error);
-            }
+            fail(record, error);
             return;
         }
-        errors.giveUp(new FailedRecord(id, Stage.KAFKA_PRODUCE, producer.getClass(), error, null, original));
-        token.acknowledge();
-        hooks.recordCommitted(original, null);
+        FailedRecord failed = new FailedRecord(id, Stage.KAFKA_PRODUCE, producer.getClass(), error, null, original);
+        errors.giveUp(failed);
+        SourceDeadLetters queue = deadLetters;
+        if (queue == null) {
+            token.acknowledge();
+            hooks.recordCommitted(original, null);
+        } else {
+            lateLetters.add(() -> sendLetter(original, queue.letters().write(failed), token));
+        }
+    }
+
+    private void fail(ProducerRecord<byte[], byte[]> record, Exception error) {
+        if (failure == null) {
+            failure =
+                    new ConnectException("Cannot write to topic " + record.topic() + ": " + error.getMessage(), error);
+        }
+    }
+
+    @Override
+    public void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {
+        sendLetter(original, letter, submitted.submit(original.sourcePartition(), original.sourceOffset()));
+    }
+
+    private void sendLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter, Submitted token) {
+        try {
+            producer.send(letter, (metadata, error) -> {
+                if (error == null) {
+                    token.acknowledge();
+                    counters.deadLetters(1);
+                    hooks.recordCommitted(original, null);
+                } else {
+                    fail(letter, error);
+                }
+            });
+        } catch (KafkaException e) {
+            fail(letter, e);
+        }
+    }
+
+    private void sendLateLetters() {
+        Runnable send;
+        while ((send = lateLetters.poll()) != null) {
+            send.run();
+        }
     }
 
     /** Returns whether only this record is at fault. Other errors wait for a broker, or come from closing the producer. */
-    private static boolean speaksOfRecord(Exception error) {
+    private boolean speaksOfRecord(Exception error) {
+        if (deadLetters != null && error instanceof TopicAuthorizationException) {
+            return false; // A missing permission would move the whole source into the queue.
+        }
         return RECORD_ERRORS.stream().anyMatch(type -> type.isInstance(error));
     }
 
@@ -130,11 +179,13 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
 
     @Override
     public void batchEnded(long nowMs) {
+        sendLateLetters();
         submitted.drain();
     }
 
     @Override
     public void idle(long nowMs) {
+        sendLateLetters();
         // There is time to commit now, and an early commit leaves less to write again after a crash.
         if (!commitAsked && submitted.hasCommittable()) {
             commitAsked = true;

@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -10,8 +11,19 @@ import org.jspecify.annotations.Nullable;
 final class ConsumedRecord extends SinkRecord {
 
     private final ConsumerRecord<byte[], byte[]> consumed;
+    private final ConsumerRecord<byte[], byte[]> position;
 
     ConsumedRecord(ConsumerRecord<byte[], byte[]> consumed, SinkRecord record) {
+        this(consumed, consumed, record);
+    }
+
+    /**
+     * Creates a record.
+     *
+     * @param position the record that the consumer returned; differs from {@code consumed} in a replay
+     */
+    ConsumedRecord(
+            ConsumerRecord<byte[], byte[]> consumed, ConsumerRecord<byte[], byte[]> position, SinkRecord record) {
         super(
                 record.topic(),
                 record.kafkaPartition(),
@@ -23,14 +35,23 @@ final class ConsumedRecord extends SinkRecord {
                 record.timestamp(),
                 record.timestampType(),
                 record.headers(),
-                consumed.topic(),
-                consumed.partition(),
-                consumed.offset());
+                position.topic(),
+                position.partition(),
+                position.offset());
+        this.position = position;
         this.consumed = consumed;
     }
 
     ConsumerRecord<byte[], byte[]> consumed() {
         return consumed;
+    }
+
+    ConsumerRecord<byte[], byte[]> position() {
+        return position;
+    }
+
+    TopicPartition readFrom() {
+        return new TopicPartition(position.topic(), position.partition());
     }
 
     @Override
@@ -65,6 +86,7 @@ final class ConsumedRecord extends SinkRecord {
             Iterable<Header> headers) {
         return new ConsumedRecord(
                 consumed,
+                position,
                 new SinkRecord(
                         topic,
                         partition == null ? consumed.partition() : partition,

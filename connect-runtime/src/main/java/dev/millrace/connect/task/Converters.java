@@ -50,10 +50,32 @@ public final class Converters {
                 record.topic(), record.kafkaPartition(), timestamp(record.timestamp()), key, value, converted);
     }
 
+    /** Converts a record outside a task, without an error policy. */
+    public ProducerRecord<byte[], byte[]> toBroker(SourceRecord record) {
+        Headers converted = headersOut(record);
+        return new ProducerRecord<>(
+                record.topic(),
+                record.kafkaPartition(),
+                timestamp(record.timestamp()),
+                keyOut(record),
+                valueOut(record),
+                converted);
+    }
+
+    /** Converts a record outside a task, without an error policy. */
+    SinkRecord fromBroker(ConsumerRecord<byte[], byte[]> record) {
+        return sinkRecord(record, keyIn(record), valueIn(record), headersIn(record));
+    }
+
     SinkRecord fromBroker(ConsumerRecord<byte[], byte[]> record, ErrorHandler errors) throws RecordSkippedException {
         SchemaAndValue key = errors.run(Stage.KEY_CONVERTER, keys.getClass(), keyIn, record);
         SchemaAndValue value = errors.run(Stage.VALUE_CONVERTER, values.getClass(), valueIn, record);
         ConnectHeaders converted = errors.run(Stage.HEADER_CONVERTER, headers.getClass(), headersIn, record);
+        return sinkRecord(record, key, value, converted);
+    }
+
+    private static SinkRecord sinkRecord(
+            ConsumerRecord<byte[], byte[]> record, SchemaAndValue key, SchemaAndValue value, ConnectHeaders converted) {
         return new ConsumedRecord(
                 record,
                 new SinkRecord(

@@ -99,9 +99,11 @@ public final class ErrorHandler {
         }
     }
 
-    private RecordSkippedException giveUpOrFail(Stage stage, Class<?> executing, Exception error) {
-        giveUp(new FailedRecord(task, stage, executing, error, consumed, source));
-        return new RecordSkippedException();
+    /** Gives up the current record. */
+    RecordSkippedException giveUpOrFail(Stage stage, Class<?> executing, Exception error) {
+        FailedRecord failed = new FailedRecord(task, stage, executing, error, consumed, source);
+        giveUp(failed);
+        return new RecordSkippedException(failed);
     }
 
     /**
@@ -120,7 +122,11 @@ public final class ErrorHandler {
         }
         Future<?> last = null;
         for (ErrorReporter reporter : reporters) {
-            last = reporter.report(failed);
+            try {
+                last = reporter.report(failed);
+            } catch (RuntimeException e) {
+                throw unreported(e);
+            }
             underWay.add(last);
         }
         while (underWay.size() > REPORTS_UNDER_WAY_MAX) {
@@ -156,11 +162,18 @@ public final class ErrorHandler {
         }
     }
 
+    /** Keeps the error, so that no later commit passes the record. */
+    private ConnectException unreported(Exception error) {
+        Throwable reason = error instanceof ExecutionException ? error.getCause() : error;
+        refused = new ConnectException("A record that was given up could not be reported: " + reason, error);
+        return refused;
+    }
+
     private void await(Future<?> report) {
         try {
             report.get();
         } catch (ExecutionException e) {
-            throw new ConnectException("A record that was given up could not be reported: " + e.getCause(), e);
+            throw unreported(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Interrupted while a given-up record was reported", e);

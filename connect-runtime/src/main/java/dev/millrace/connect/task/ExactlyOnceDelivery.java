@@ -44,6 +44,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private final List<Sent> sent = new ArrayList<>();
     private boolean open;
     private int recordsSent;
+    private int lettersSent;
     private long uncommitted;
     private long lastCommitMs;
 
@@ -96,6 +97,14 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         Future<RecordMetadata> metadata = producer.send(record);
         recordsSent++;
         moved(original, metadata);
+    }
+
+    @Override
+    public void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {
+        begin();
+        producer.send(letter);
+        lettersSent++;
+        moved(original, null);
     }
 
     @Override
@@ -158,6 +167,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
             producer.abortTransaction();
             open = false;
             recordsSent = 0;
+            lettersSent = 0;
             sent.clear();
         }
         if (request != Request.NONE) {
@@ -191,6 +201,8 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         open = false;
         offsets.clear();
         settings.counters().out(recordsSent);
+        settings.counters().deadLetters(lettersSent);
+        lettersSent = 0;
         recordsSent = 0;
         uncommitted = 0;
         sent.forEach(record -> settings.hooks().recordCommitted(record.record(), metadata(record)));

@@ -1,10 +1,16 @@
 package dev.millrace.connect.task;
 
-/** A record failed and the error policy tolerates it. It has been reported, and the task continues. */
+/** Ends the processing of a failed record that the error policy tolerates. Has no stack trace. */
 final class RecordSkippedException extends Exception {
 
-    /** Has no stack trace: it only ends the record's processing, and the cause has been reported with its own trace. */
-    RecordSkippedException() {
-        super("given up", null, false, false);
+    private final transient FailedRecord failed;
+
+    RecordSkippedException(FailedRecord failed) {
+        super(null, null, false, false);
+        this.failed = failed;
+    }
+
+    FailedRecord failed() {
+        return failed;
     }
 }

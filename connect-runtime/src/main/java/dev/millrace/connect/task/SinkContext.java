@@ -24,11 +24,12 @@ final class SinkContext implements SinkTaskContext {
     private final Map<String, String> config;
     private final Consumer<byte[], byte[]> consumer;
     private final @Nullable ErrantRecordReporter reporter;
-    private final PluginMetrics metrics;
+    private final InstanceMetrics metrics;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
     private long timeoutMs = NO_TIMEOUT;
     private volatile boolean commitRequested;
+    private volatile boolean reporterTaken;
 
     SinkContext(
             Map<String, String> config,
@@ -40,7 +41,7 @@ final class SinkContext implements SinkTaskContext {
         this.consumer = consumer;
         this.pauses = pauses;
         this.reporter = reporter;
-        this.metrics = metrics;
+        this.metrics = new InstanceMetrics(metrics);
     }
 
     @Override
@@ -93,6 +94,7 @@ final class SinkContext implements SinkTaskContext {
 
     @Override
     public @Nullable ErrantRecordReporter errantRecordReporter() {
+        reporterTaken = true;
         return reporter;
     }
 
@@ -119,6 +121,16 @@ final class SinkContext implements SinkTaskContext {
         boolean taken = commitRequested;
         commitRequested = false;
         return taken;
+    }
+
+    boolean isReporterTaken() {
+        return reporterTaken;
+    }
+
+    /** Drops the pauses and metrics of a task instance that has stopped. */
+    void instanceStopped() {
+        pauses.resume(consumer.assignment());
+        metrics.clear();
     }
 
     void revoked(Collection<TopicPartition> partitions) {

@@ -78,6 +78,22 @@ final class SinkOffsets {
         read.clear();
     }
 
+    /** Commits a part of the read records, which are known to be written. */
+    void confirm(Map<TopicPartition, OffsetAndMetadata> ends) {
+        delivered.putAll(ends);
+        commitNow(ends);
+        ends.forEach((partition, end) -> safe.put(partition, end.offset()));
+    }
+
+    /** Returns the most records that are read but not known to be written. */
+    long unconfirmed() {
+        Map<TopicPartition, OffsetAndMetadata> ends = new HashMap<>(delivered);
+        ends.putAll(read);
+        return ends.entrySet().stream()
+                .mapToLong(end -> Math.max(0, end.getValue().offset() - safe.getOrDefault(end.getKey(), 0L)))
+                .sum();
+    }
+
     /** Seeks back to records that were not delivered. */
     void unread(ConsumerRecords<byte[], byte[]> records) {
         for (TopicPartition partition : records.partitions()) {
@@ -138,7 +154,8 @@ final class SinkOffsets {
 
     /** Marks partitions whose offsets the connector stores itself. */
     void keptByConnector(Collection<TopicPartition> partitions) {
-        delivered(partitions).forEach(this::noteCommitted);
+        // The records are not safe: a connector also returns no offsets while its first writes are under way.
+        delivered(partitions).forEach((partition, upTo) -> committed.put(partition, upTo.offset()));
     }
 
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {

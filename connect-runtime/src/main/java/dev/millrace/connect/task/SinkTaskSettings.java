@@ -17,4 +17,18 @@ public record SinkTaskSettings(
         ErrorHandler errors,
         TaskCounters counters,
         boolean reportsErrants,
-        long commitIntervalMs) {}
+        long commitIntervalMs,
+        SinkRecovery recovery) {
+
+    /** Creates the settings of a task that fails when a write fails. */
+    public SinkTaskSettings(
+            TaskId id,
+            SinkTask task,
+            Map<String, String> config,
+            ErrorHandler errors,
+            TaskCounters counters,
+            boolean reportsErrants,
+            long commitIntervalMs) {
+        this(id, task, config, errors, counters, reportsErrants, commitIntervalMs, SinkRecovery.NONE);
+    }
+}

@@ -16,6 +16,11 @@ public interface SourceDelivery {
      */
     void send(SourceRecord original, ProducerRecord<byte[], byte[]> record);
 
+    /** Sends a dead letter in place of a record. The record's offset counts when the letter is written. */
+    default void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {
+        send(original, letter);
+    }
+
     /** Skips a dropped or failed record: nothing is written, but its offset counts. */
     void drop(SourceRecord original);
 

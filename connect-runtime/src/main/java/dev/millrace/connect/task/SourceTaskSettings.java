@@ -2,10 +2,32 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.plan.TaskId;
 import org.apache.kafka.connect.source.SourceTask;
+import org.jspecify.annotations.Nullable;
 
 /** Settings of a source task. */
 public record SourceTaskSettings(
-        TaskId id, SourceTask task, CommitHooks hooks, ErrorHandler errors, ErrorPolicy policy, TaskCounters counters) {
+        TaskId id,
+        SourceTask task,
+        CommitHooks hooks,
+        ErrorHandler errors,
+        ErrorPolicy policy,
+        TaskCounters counters,
+        @Nullable SourceDeadLetters deadLetters) {
+
+    /** Creates the settings of a task without a dead letter queue. */
+    public SourceTaskSettings(
+            TaskId id,
+            SourceTask task,
+            CommitHooks hooks,
+            ErrorHandler errors,
+            ErrorPolicy policy,
+            TaskCounters counters) {
+        this(id, task, hooks, errors, policy, counters, null);
+    }
+
+    public SourceTaskSettings with(SourceDeadLetters queue) {
+        return new SourceTaskSettings(id, task, hooks, errors, policy, counters, queue);
+    }
 
     public static SourceTaskSettings of(
             TaskId id, SourceTask task, ErrorHandler errors, ErrorPolicy policy, TaskCounters counters) {

@@ -45,8 +45,14 @@ public final class TaskCounters {
         retried.incrementAndGet();
     }
 
-    void deadLetter() {
-        deadLettered.incrementAndGet();
+    /** Notes why the task waits, without counting a failed record. */
+    void waitAfter(String error) {
+        retry();
+        lastError = error;
+    }
+
+    void deadLetters(int records) {
+        deadLettered.addAndGet(records);
     }
 
     void uncommitted(long records) {
@@ -109,7 +115,7 @@ public final class TaskCounters {
         return idle;
     }
 
-    /** The error of the last skipped record, or null. */
+    /** The error of the last skipped record or of the last call that is tried again, or null. */
     public @Nullable String lastError() {
         return lastError;
     }

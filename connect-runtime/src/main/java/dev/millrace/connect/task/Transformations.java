@@ -45,6 +45,19 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
         return current;
     }
 
+    /** Transforms a record outside a task, without an error policy. Returns null if a transformation drops it. */
+    public @Nullable R apply(R record) {
+        R current = record;
+        for (int i = 0; current != null && i < links.size(); i++) {
+            current = links.get(i).apply(current);
+        }
+        return current;
+    }
+
+    List<Link<R>> links() {
+        return links;
+    }
+
     /** Closes the transformations and predicates. */
     @Override
     public void close() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -17,7 +18,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
@@ -44,15 +44,15 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final SinkTaskSettings settings;
     private final Consumer<byte[], byte[]> consumer;
     private final Transformations<SinkRecord> transformations;
-    private final Converters converters;
-    private final TopicsInUse topicsInUse;
     private final TaskClock clock;
     private final PausedPartitions pauses;
     private final SinkOffsets offsets;
     private final SinkLag lag;
     private final SinkContext context;
+    private final SinkInstance instance;
+    private final SinkBatch batch;
+    private final BadRecordSearch search;
 
-    private final List<SinkRecord> batch = new ArrayList<>();
     private long redeliverAtMs;
     private long nextCommitMs;
     private long lastCommitMs;
@@ -70,8 +70,6 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.settings = settings;
         this.consumer = consumer;
         this.transformations = transformations;
-        this.converters = converters;
-        this.topicsInUse = topicsInUse;
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.offsets = new SinkOffsets(settings.id(), consumer);
@@ -85,23 +83,32 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                                 settings.id(), settings.task().getClass(), converters, settings.errors())
                         : null,
                 metrics);
+        this.instance = new SinkInstance(settings, context);
+        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse);
+        this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
     }
 
     /** Starts the connector's task and joins its consumer group. */
     public void start(long nowMs, Collection<String> topics) {
         startTask(nowMs);
-        consumer.subscribe(topics, this);
+        consumer.subscribe(
+                Stream.concat(
+                                topics.stream(),
+                                Stream.ofNullable(settings.recovery().replayTopic()))
+                        .toList(),
+                this);
     }
 
     /** Starts the connector's task for {@code topics.regex}. */
     public void start(long nowMs, Pattern topics) {
         startTask(nowMs);
-        consumer.subscribe(topics, this);
+        String replay = settings.recovery().replayTopic();
+        consumer.subscribe(
+                replay == null ? topics : Pattern.compile(Pattern.quote(replay) + "|" + topics, topics.flags()), this);
     }
 
     private void startTask(long nowMs) {
-        settings.task().initialize(context);
-        settings.task().start(settings.config());
+        instance.start();
         nextCommitMs = nowMs + settings.commitIntervalMs();
     }
 
@@ -130,9 +137,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
         if (redeliverAtMs > 0 && nowMs >= redeliverAtMs) {
             deliver();
+            rewind();
         }
         boolean anythingCame = poll(nowMs);
-        lag.update(nowMs, batch.size());
+        lag.update(nowMs, batch.records().size());
         boolean settled = !anythingCame && redeliverAtMs == 0 && !offsets.areUnderWay();
         if (settled && nowMs >= lastCommitMs + POLL_MS_MAX && offsets.areBehind()) {
             // There is time to commit now, and an early commit leaves less to deliver again after a crash.
@@ -154,12 +162,14 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             return false;
         }
         try {
-            for (ConsumerRecord<byte[], byte[]> record : records) {
-                convert(record);
+            for (TopicPartition partition : records.partitions()) {
+                List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
+                offsets.read(consumed.get(consumed.size() - 1));
+                batch.add(partition, consumed);
             }
         } catch (TaskStoppingException e) {
             offsets.unread(records);
-            batch.clear();
+            batch.records().clear();
             return false;
         }
         settings.counters().in(records.count());
@@ -169,47 +179,51 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         return !records.isEmpty();
     }
 
-    private void convert(ConsumerRecord<byte[], byte[]> record) {
-        topicsInUse.add(record.topic());
-        offsets.read(record);
-        settings.errors().processing(record);
-        try {
-            SinkRecord transformed =
-                    transformations.apply(converters.fromBroker(record, settings.errors()), settings.errors());
-            if (transformed == null) {
-                settings.counters().skip();
-            } else {
-                batch.add(transformed);
-            }
-        } catch (RecordSkippedException e) {
-            LOG.trace("Given up: task={} topic={} offset={}", settings.id(), record.topic(), record.offset());
-        }
-    }
-
     private void deliver() {
+        long waitMs = 0;
         try {
-            settings.task().put(new ArrayList<>(batch));
-            settings.errors().throwIfRefused();
+            if (search.hasWork()) {
+                waitMs = search.step();
+            } else {
+                put();
+            }
         } catch (RetriableException e) {
-            long waitMs = context.takeTimeout(REDELIVERY_MS);
+            waitMs = context.takeTimeout(REDELIVERY_MS);
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
-            redeliverAtMs = clock.nowMs() + waitMs;
-            pauses.rest(true);
+            settings.counters().waitAfter(e.toString());
+            redeliverIn(waitMs);
             return;
-        } catch (Exception e) {
-            settings.counters().fail(e);
-            throw new ConnectException(
-                    "Task " + settings.id() + " failed in "
-                            + settings.task().getClass().getName() + ".put: " + e,
-                    e);
         }
-        settings.counters().out(batch.size());
-        batch.clear();
+        if (!batch.records().isEmpty()) {
+            redeliverIn(waitMs);
+            return;
+        }
         offsets.deliver();
         if (redeliverAtMs > 0) {
             redeliverAtMs = 0;
             pauses.rest(paused);
         }
+    }
+
+    private void put() {
+        try {
+            instance.task().put(new ArrayList<>(batch.records()));
+            settings.errors().throwIfRefused();
+        } catch (RetriableException e) {
+            throw e;
+        } catch (Exception e) {
+            if (!search.start(e)) {
+                throw instance.failure(e);
+            }
+            return;
+        }
+        settings.counters().out(batch.records().size());
+        batch.records().clear();
+    }
+
+    private void redeliverIn(long waitMs) {
+        redeliverAtMs = clock.nowMs() + waitMs;
+        pauses.rest(true);
     }
 
     private void changePaused(boolean pause, long nowMs) {
@@ -239,8 +253,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void seek(TopicPartition partition, long offset) {
         offsets.seek(partition, offset);
-        batch.removeIf(record -> partition.topic().equals(record.originalTopic())
-                && Integer.valueOf(partition.partition()).equals(record.originalKafkaPartition()));
+        batch.drop(partition);
     }
 
     private void commit(long nowMs) {
@@ -253,14 +266,18 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
         Map<TopicPartition, OffsetAndMetadata> safe;
         try {
-            safe = settings.task().preCommit(deliverable);
+            safe = instance.task().preCommit(deliverable);
         } catch (RuntimeException e) {
-            LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
-            offsets.safe().forEach(this::seek);
+            if (!search.start(e)) {
+                settings.counters().waitAfter(e.toString());
+                LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
+                offsets.safe().forEach(this::seek);
+            }
             rewind();
             return;
         }
         rewind();
+        settings.errors().awaitReports(); // Connectors also report records while they flush.
         if (safe == null || safe.isEmpty()) {
             offsets.keptByConnector(partitions);
         } else {
@@ -286,7 +303,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         offsets.add(positions);
         pauses.assigned();
         if (!partitions.isEmpty()) {
-            settings.task().open(partitions);
+            instance.task().open(partitions);
             rewind(); // The consumer returns records right after this callback, within the same poll.
         }
     }
@@ -294,6 +311,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private long position(TopicPartition partition) {
         while (true) {
             try {
+                if (partition.topic().equals(settings.recovery().replayTopic())
+                        && consumer.committed(Set.of(partition)).get(partition) == null) {
+                    consumer.seekToBeginning(Set.of(partition)); // auto.offset.reset must not skip a replay.
+                }
                 return consumer.position(partition);
             } catch (TimeoutException e) {
                 LOG.warn("The group's offset is not known yet: task={} partition={}", settings.id(), partition);
@@ -325,15 +346,16 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         try {
             Map<TopicPartition, OffsetAndMetadata> deliverable = deliverable(partitions);
             if (!deliverable.isEmpty()) {
-                safe = settings.task().preCommit(deliverable);
+                safe = instance.task().preCommit(deliverable);
             }
         } catch (RuntimeException e) {
             LOG.warn("Offsets not committed at the end: task={}", settings.id(), e);
         }
         try {
-            settings.task().close(partitions);
+            instance.task().close(partitions);
             rewind();
-            if (safe != null) {
+            if (safe != null && !safe.isEmpty()) {
+                settings.errors().awaitReports();
                 offsets.commitNow(safe);
             }
         } finally {
@@ -343,7 +365,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void release(Collection<TopicPartition> partitions) {
         try {
-            settings.task().close(partitions);
+            instance.task().close(partitions);
         } finally {
             forget(partitions);
         }
@@ -351,8 +373,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void forget(Collection<TopicPartition> partitions) {
         offsets.remove(partitions);
-        batch.removeIf(record ->
-                partitions.contains(new TopicPartition(record.originalTopic(), record.originalKafkaPartition())));
+        batch.revoked(partitions);
         context.revoked(partitions);
     }
 
@@ -373,7 +394,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void stopTask() {
         stopped = true;
         try {
-            settings.task().stop();
+            instance.task().stop();
         } finally {
             consumer.close();
             transformations.close();

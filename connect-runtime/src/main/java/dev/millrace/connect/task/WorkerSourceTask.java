@@ -2,7 +2,9 @@ package dev.millrace.connect.task;
 
 import java.util.Iterator;
 import java.util.List;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -99,6 +101,7 @@ public final class WorkerSourceTask implements WorkerTask {
             return settings.task().poll();
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             pollFailed = true;
+            settings.counters().waitAfter(e.toString());
             LOG.warn("Poll will be tried again: task={} error={}", settings.id(), e.toString());
             return null;
         } catch (InterruptedException e) {
@@ -112,21 +115,11 @@ public final class WorkerSourceTask implements WorkerTask {
         while (unsent != null || records.hasNext()) {
             SourceRecord record = unsent != null ? unsent : records.next();
             unsent = null;
-            ProducerRecord<byte[], byte[]> converted;
             try {
-                converted = convert(record);
+                process(record);
             } catch (TaskStoppingException e) {
                 unsent = record;
                 return false;
-            }
-            if (converted == null) {
-                delivery.drop(record);
-                continue;
-            }
-            try {
-                topics.ensure(converted.topic());
-                delivery.send(record, converted);
-                topicsInUse.add(converted.topic());
             } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
                 LOG.warn("Sending will be tried again: task={} error={}", settings.id(), e.toString());
                 unsent = record;
@@ -136,17 +129,31 @@ public final class WorkerSourceTask implements WorkerTask {
         return true;
     }
 
-    private @Nullable ProducerRecord<byte[], byte[]> convert(SourceRecord record) {
-        settings.errors().processing(record);
+    private void process(SourceRecord record) {
+        ErrorHandler errors = settings.errors();
+        SourceDeadLetters queue = settings.deadLetters();
+        errors.processing(record);
         try {
-            SourceRecord transformed = transformations.apply(record, settings.errors());
+            SourceRecord transformed = transformations.apply(record, errors);
             if (transformed == null) {
                 settings.counters().skip();
-                return null;
+                delivery.drop(record);
+                return;
             }
-            return converters.toBroker(transformed, settings.errors());
+            ProducerRecord<byte[], byte[]> converted = converters.toBroker(transformed, errors);
+            ApiException refusal = queue == null ? null : queue.check().refusal(converted);
+            if (refusal != null) {
+                throw errors.giveUpOrFail(Stage.KAFKA_PRODUCE, KafkaProducer.class, refusal);
+            }
+            topics.ensure(converted.topic());
+            delivery.send(record, converted);
+            topicsInUse.add(converted.topic());
         } catch (RecordSkippedException e) {
-            return null;
+            if (queue == null) {
+                delivery.drop(record);
+            } else {
+                delivery.sendDeadLetter(record, queue.letters().write(e.failed()));
+            }
         }
     }
 
