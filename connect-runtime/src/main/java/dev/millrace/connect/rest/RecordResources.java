@@ -1,6 +1,7 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.DeadLetterRequests;
 import java.util.List;
 
 /** The routes that show and replay records. */
@@ -8,6 +9,6 @@ final class RecordResources {
     private RecordResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of();
+        return List.of(new DeadLettersResource(new DeadLetterRequests(worker)));
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Defines the settings of the transformations and predicates that a connector's config names. */
+/** Defines the settings of the transformations, predicates and dead letter queue that a connector's config names. */
 final class ChainDefinition {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChainDefinition.class);
@@ -22,6 +22,7 @@ final class ChainDefinition {
     private ChainDefinition() {}
 
     static void add(ConfigDef definition, Plugins plugins, Map<String, String> config) {
+        DeadLetterSettings.define(definition, config);
         PluginSettings named = new PluginSettings(definition, plugins);
         for (String alias : ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS))) {
             String prefix = ConnectorDefinition.TRANSFORMS + "." + alias + ".";

@@ -151,7 +151,7 @@ final class Clients {
     }
 
     /** Adds the connection of the source's producer, if that leads to another cluster. */
-    private Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
+    Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
         if (writesElsewhere(owner)) {
             sourceProducerSettings(owner).forEach((name, value) -> {
                 if (name.matches("(bootstrap|security|ssl|sasl)\\..*")) {
@@ -180,23 +180,15 @@ final class Clients {
         return config.keySet().stream().anyMatch(key -> key.startsWith(ADMIN_OVERRIDE));
     }
 
-    Producer<byte[], byte[]> sourceProducer(Owner owner) {
-        return producer(sourceProducerSettings(owner));
-    }
-
     Map<String, Object> sourceProducerSettings(Owner owner) {
         return producerSettings(owner, "connector-producer-" + owner.task(), Map.of());
     }
 
     /**
-     * Creates a producer for a task.
+     * Returns the settings of a task's transactional producer.
      *
      * @param transactionTimeoutMs the default, which the connector may override
      */
-    Producer<byte[], byte[]> transactionalProducer(Owner owner, int transactionTimeoutMs) {
-        return producer(transactionalProducerSettings(owner, transactionTimeoutMs));
-    }
-
     Map<String, Object> transactionalProducerSettings(Owner owner, int transactionTimeoutMs) {
         Map<String, Object> standard = new HashMap<>();
         standard.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, transactionTimeoutMs);
@@ -217,7 +209,7 @@ final class Clients {
         return groupId + "-" + task;
     }
 
-    private static Producer<byte[], byte[]> producer(Map<String, Object> settings) {
+    static Producer<byte[], byte[]> producer(Map<String, Object> settings) {
         return here(() -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
@@ -335,7 +327,7 @@ final class Clients {
      * Creates a client with the worker's class loader. Clients find their own plugins through the thread's class loader,
      * which is the connector's when a task creates them.
      */
-    private static <T> T here(Supplier<T> make) {
+    static <T> T here(Supplier<T> make) {
         try (ContextClassLoader ignored = ContextClassLoader.use(Clients.class.getClassLoader())) {
             return make.get();
         }

@@ -6,12 +6,12 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.task.AtLeastOnceDelivery;
 import dev.millrace.connect.task.Converters;
-import dev.millrace.connect.task.DeadLetterQueue;
 import dev.millrace.connect.task.ErrorHandler;
 import dev.millrace.connect.task.ErrorLog;
 import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
+import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.SourceDelivery;
 import dev.millrace.connect.task.SourceTaskSettings;
@@ -36,11 +36,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
@@ -149,21 +147,30 @@ final class TaskFactory implements TaskThread.Parts {
         boolean exactlyOnce = config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED;
         TransactionRequests requests = new TransactionRequests();
         SourceOffsets offsets = held(held, new SourceOffsets(config, storage, clients, owner));
+        Map<String, Object> producerSettings = exactlyOnce
+                ? clients.transactionalProducerSettings(owner, transactionTimeoutMs(connectorConfig))
+                : clients.sourceProducerSettings(owner);
+        boolean queued = policy.tolerateAll() && DeadLetterParts.areWanted(connectorConfig);
+        Producer<byte[], byte[]> producer =
+                held(held, queued ? RecordClients.producer(producerSettings) : Clients.producer(producerSettings));
+        TopicEnsurer topics = topicEnsurer(owner, thread, held);
+        if (queued) {
+            settings = settings.with(
+                    new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)
+                            .sourceQueue(producer, producerSettings, topics));
+        }
+        Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
         SourceDelivery delivery = exactlyOnce
-                ? exactlyOnce(settings, owner, offsets, requests, held)
-                : atLeastOnce(settings, owner, offsets, held);
+                ? new ExactlyOnceDelivery(
+                        settings, producer, offsets, boundary(connectorConfig), requests, closeTimeout)
+                : new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
         thread.onAbandon(delivery::abandon);
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
         SourceContext context =
                 new SourceContext(taskConfig, offsets, asked ? requests : null, pluginMetrics(owner.task(), held));
         thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
         WorkerSourceTask workerTask = new WorkerSourceTask(
-                settings,
-                transformations,
-                converters,
-                delivery,
-                topicEnsurer(owner, thread, held),
-                topicsInUse(owner.task()));
+                settings, transformations, converters, delivery, topics, topicsInUse(owner.task()));
         try {
             if (exactlyOnce) {
                 new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
@@ -187,33 +194,10 @@ final class TaskFactory implements TaskThread.Parts {
         }
     }
 
-    private SourceDelivery atLeastOnce(
-            SourceTaskSettings settings, Clients.Owner owner, SourceOffsets offsets, List<AutoCloseable> held) {
-        return new AtLeastOnceDelivery(
-                settings,
-                held(held, clients.sourceProducer(owner)),
-                offsets,
-                committer,
-                Duration.ofMillis(config.taskShutdownTimeoutMs()));
-    }
-
-    private SourceDelivery exactlyOnce(
-            SourceTaskSettings settings,
-            Clients.Owner owner,
-            SourceOffsets offsets,
-            TransactionRequests requests,
-            List<AutoCloseable> held) {
-
-        TransactionBoundary boundary = boundary(owner.config());
-        long longestMs = boundary instanceof TransactionBoundary.Interval interval ? interval.intervalMs() : 0;
-        int timeoutMs = (int) Math.min(Integer.MAX_VALUE, TRANSACTION_TIMEOUT_MS_MIN + longestMs);
-        return new ExactlyOnceDelivery(
-                settings,
-                held(held, clients.transactionalProducer(owner, timeoutMs)),
-                offsets,
-                boundary,
-                requests,
-                Duration.ofMillis(config.taskShutdownTimeoutMs()));
+    private int transactionTimeoutMs(Map<String, String> connectorConfig) {
+        long longestMs =
+                boundary(connectorConfig) instanceof TransactionBoundary.Interval interval ? interval.intervalMs() : 0;
+        return (int) Math.min(Integer.MAX_VALUE, TRANSACTION_TIMEOUT_MS_MIN + longestMs);
     }
 
     private TransactionBoundary boundary(Map<String, String> connectorConfig) {
@@ -251,10 +235,14 @@ final class TaskFactory implements TaskThread.Parts {
         if (policy.logErrors()) {
             reporters.add(new ErrorLog(policy.logMessages()));
         }
-        String deadLetters =
-                connectorConfig.getOrDefault(ConnectorDefinition.DLQ_TOPIC, "").trim();
-        if (!deadLetters.isEmpty()) {
-            reporters.add(deadLetterQueue(deadLetters, owner, thread, held));
+        SinkRecovery recovery = SinkRecovery.NONE;
+        if (DeadLetterParts.areWanted(connectorConfig)) {
+            var parts = new DeadLetterParts(config.groupId(), owner, adminFor(owner, held), thread);
+            Producer<byte[], byte[]> producer = held(held, clients.deadLetterProducer(owner));
+            thread.onAbandon(() -> producer.close(Duration.ZERO));
+            reporters.add(parts.sinkQueue(producer, thread.counters()));
+            recovery = parts.sinkRecovery(
+                    task, () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)));
         }
         ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
         SinkTaskSettings settings = new SinkTaskSettings(
@@ -264,7 +252,8 @@ final class TaskFactory implements TaskThread.Parts {
                 errors,
                 thread.counters(),
                 !reporters.isEmpty(),
-                config.offsetFlushIntervalMs());
+                config.offsetFlushIntervalMs(),
+                recovery);
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),
@@ -287,33 +276,6 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
-    }
-
-    private ErrorReporter deadLetterQueue(
-            String topic, Clients.Owner owner, TaskThread thread, List<AutoCloseable> held) {
-        short copies = Short.parseShort(
-                owner.config().getOrDefault(ConnectorDefinition.DLQ_COPIES, "3").trim());
-        Admin client = adminFor(owner, held);
-        new TopicCreator(client, name -> new NewTopic(name, 1, affordable(client, copies)), thread).ensureInTime(topic);
-        boolean withContext = Boolean.parseBoolean(owner.config()
-                .getOrDefault(ConnectorDefinition.DLQ_CONTEXT, "false")
-                .trim());
-        Producer<byte[], byte[]> producer = held(held, clients.deadLetterProducer(owner));
-        thread.onAbandon(() -> producer.close(Duration.ZERO));
-        return new DeadLetterQueue(producer, topic, withContext, thread.counters());
-    }
-
-    /** Returns at most the number of brokers, since a single broker is a common place to start. */
-    private static short affordable(Admin admin, short copies) {
-        try {
-            return (short)
-                    Math.min(copies, admin.describeCluster().nodes().get().size());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted while the brokers were counted", e);
-        } catch (ExecutionException e) {
-            throw TopicCreator.failure("Cannot count the brokers", e);
-        }
     }
 
     private TopicsInUse topicsInUse(TaskId task) {

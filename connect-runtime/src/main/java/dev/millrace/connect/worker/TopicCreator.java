@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -57,10 +58,17 @@ final class TopicCreator implements TopicEnsurer {
 
     /** Ensures a topic like {@link #ensure}, with retries while the brokers are unavailable, until the task has to stop. */
     void ensureInTime(String topic) {
+        inTime(topic, clock, () -> {
+            ensure(topic);
+            return topic;
+        });
+    }
+
+    /** Repeats a request about a topic while the brokers are unavailable, until the task has to stop. */
+    static <T> T inTime(String topic, TaskClock clock, Supplier<T> request) {
         while (true) {
             try {
-                ensure(topic);
-                return;
+                return request.get();
             } catch (RetriableException e) {
                 LOG.warn("Topic {} will be looked up again: {}", topic, e.getMessage());
                 if (!clock.pause(UNAVAILABLE_RETRY_MS)) {

@@ -7,6 +7,11 @@ final class RecordCommands {
     private RecordCommands() {}
 
     static List<Command> all() {
-        return List.of();
+        return List.of(
+                new PreviewCommand(),
+                new TestCommand(),
+                new DlqListCommand(),
+                new DlqShowCommand(),
+                new DlqReplayCommand());
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.document;
 
 import dev.millrace.connector.elasticsearch.document.Document.Action;
+import jakarta.ws.rs.DELETE;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -123,7 +124,10 @@ public final class DocumentMaker {
     /** Offsets only grow within a partition, so a repeated or late write never replaces a newer document. */
     private long version(SinkRecord record) throws DocumentException {
         if (rules.versionHeader() == null) {
-            return record.originalKafkaOffset();
+            // A replayed dead letter competes with the offset at which it first failed.
+            return record.originalTopic().startsWith("__millrace-replay-")
+                    ? record.kafkaOffset()
+                    : record.originalKafkaOffset();
         }
         Header header = record.headers().lastWithName(rules.versionHeader());
         if (header == null || header.value() == null) {

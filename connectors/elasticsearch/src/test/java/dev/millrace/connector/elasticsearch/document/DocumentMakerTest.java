@@ -10,6 +10,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -38,6 +39,26 @@ class DocumentMakerTest {
     private static String json(DocumentMaker maker, Schema schema, Object value) throws DocumentException {
         Document document = maker.make(new SinkRecord("orders", 0, null, "key", schema, value, 3));
         return new String(document.json(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_replayed_record_has_its_first_offset_as_version() throws DocumentException {
+        var replayed = new SinkRecord(
+                "orders",
+                3,
+                null,
+                "key",
+                null,
+                Map.of("a", 1),
+                42,
+                null,
+                TimestampType.CREATE_TIME,
+                null,
+                "__millrace-replay-x",
+                0,
+                0);
+
+        assertThat(maker(NullValues.FAIL, true).make(replayed).version()).isEqualTo(42);
     }
 
     @Test

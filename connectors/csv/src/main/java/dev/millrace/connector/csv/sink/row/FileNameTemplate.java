@@ -90,7 +90,10 @@ public final class FileNameTemplate {
         boolean isPadded = "padding".equals(key) && value.equals("true");
         if (key == null || (key.equals("padding") && (isPadded || value.equals("false")))) {
             if (name.equals("partition")) {
-                return (record, startOffset) -> number(record.originalKafkaPartition(), isPadded, PADDED_PARTITION);
+                return (record, startOffset) -> number(
+                        isReplayed(record) ? record.kafkaPartition() : record.originalKafkaPartition(),
+                        isPadded,
+                        PADDED_PARTITION);
             }
             if (name.equals("start_offset")) {
                 return (record, startOffset) -> startOffset < 0 ? "" : number(startOffset, isPadded, PADDED_OFFSET);
@@ -141,7 +144,12 @@ public final class FileNameTemplate {
 
     /** Returns the name of a file that begins with this record, relative to the output folder. */
     public String name(SinkRecord first) throws RecordException {
-        return name(first, first.originalKafkaOffset());
+        return name(first, isReplayed(first) ? first.kafkaOffset() : first.originalKafkaOffset());
+    }
+
+    /** The offsets of a replay topic start at 0 again, so they would repeat the names of existing files. */
+    private static boolean isReplayed(SinkRecord record) {
+        return record.originalTopic().startsWith("__millrace-replay-");
     }
 
     private String name(SinkRecord record, long startOffset) throws RecordException {

@@ -50,6 +50,27 @@ class FileNameTemplateTest {
     }
 
     @Test
+    void names_a_replayed_record_by_its_first_position() throws RecordException {
+        var replayed = new SinkRecord(
+                "orders",
+                3,
+                null,
+                "key",
+                null,
+                Map.of("a", 1),
+                42,
+                null,
+                TimestampType.CREATE_TIME,
+                null,
+                "__millrace-replay-x",
+                0,
+                0);
+
+        assertThat(template("{{topic}}-{{partition}}-{{start_offset}}").name(replayed))
+                .isEqualTo("orders-3-42");
+    }
+
+    @Test
     void groups_records_by_everything_but_the_offset() throws RecordException {
         FileNameTemplate template = template("{{field:name=a}}-{{partition}}-{{start_offset}}");
         assertThat(template.group(record(Map.of("a", 1)))).isEqualTo("1-3-");

@@ -1,0 +1,64 @@
+package dev.millrace.connect.rest;
+
+import dev.millrace.connect.worker.DeadLetterRequests;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.DeadLetter;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the dead letters of a connector. */
+@Path("/connectors/{connector}/dead-letters")
+@Produces(MediaType.APPLICATION_JSON)
+public final class DeadLettersResource {
+
+    private static final int REPLAY_LIMIT = 100_000;
+
+    private final DeadLetterRequests requests;
+
+    /** The letters to replay. Without ids, all pending letters. */
+    public record Selection(
+            @Nullable List<String> ids, @Nullable Integer limit) {}
+
+    DeadLettersResource(DeadLetterRequests requests) {
+        this.requests = requests;
+    }
+
+    @GET
+    public DeadLetter.Listing list(
+            @PathParam("connector") String connector,
+            @QueryParam("all") boolean all,
+            @QueryParam("limit") @DefaultValue("50") int limit) {
+        return requests.list(connector, all, limit);
+    }
+
+    @GET
+    @Path("/{id}")
+    public DeadLetter.Content show(@PathParam("connector") String connector, @PathParam("id") String id) {
+        return requests.show(connector, id);
+    }
+
+    @POST
+    @Path("/replay")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public DeadLetter.Replay replay(@PathParam("connector") String connector, @Nullable Selection selection) {
+        if (selection == null) {
+            throw RequestRefusedException.badRequest("The body is missing: send {} to replay all pending letters");
+        }
+        List<String> ids = Objects.requireNonNullElse(selection.ids(), List.of());
+        return requests.replay(
+                connector,
+                ids.stream().map(String::valueOf).collect(Collectors.toSet()),
+                Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT));
+    }
+}

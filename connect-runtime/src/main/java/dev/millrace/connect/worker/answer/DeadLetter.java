@@ -1,0 +1,45 @@
+package dev.millrace.connect.worker.answer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record in a dead letter queue. Without error headers, its origin and its error are null.
+ *
+ * @param id its partition and offset in the queue, as in {@code 0:17}
+ */
+public record DeadLetter(
+        String id,
+        State state,
+        long timestamp,
+        @Nullable String origin,
+        @Nullable String stage,
+        @Nullable String error) {
+
+    public enum State {
+        PENDING,
+        REPLAYED,
+        /** The letter names no connector and may be another writer's. It is replayed only by its id. */
+        UNCLAIMED
+    }
+
+    /** The numbers of all letters of a connector, and the last ones. */
+    public record Listing(String topic, Map<State, Long> counts, List<DeadLetter> letters) {}
+
+    /** A letter with its data: text, or an object with the field {@code base64}. */
+    public record Content(DeadLetter letter, JsonNode key, JsonNode value, List<Header> headers) {}
+
+    public record Header(String name, JsonNode value) {}
+
+    /**
+     * The result of a replay.
+     *
+     * @param duplicates letters that repeat a replayed letter of the same record, and are only marked
+     * @param remaining letters beyond the limit
+     * @param failed letters that stay in the queue because of an error
+     * @param errors the first errors, by letter
+     */
+    public record Replay(long replayed, long duplicates, long remaining, long failed, Map<String, String> errors) {}
+}

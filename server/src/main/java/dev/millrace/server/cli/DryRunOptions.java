@@ -1,0 +1,51 @@
+package dev.millrace.server.cli;
+
+import dev.millrace.connect.pipeline.DeclaredConnector;
+import dev.millrace.connect.worker.DryRun;
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.ServerConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.commons.cli.Options;
+
+/** The options of commands that run a connector's stages in this process. */
+final class DryRunOptions {
+
+    private DryRunOptions() {}
+
+    static Options options() {
+        return new Options()
+                .addOption(DeclarationArgument.setOption())
+                .addOption(Command.valued(
+                        "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
+                .addOption(Command.valued(
+                        "config",
+                        "FILE",
+                        "A server's properties, for the worker's converters, plugins and config providers."))
+                .addOption(Command.valued("override", "NAME=VALUE", "A server setting. May be given several times."));
+    }
+
+    static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
+        return DeclarationArgument.read(
+                        invocation,
+                        Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
+                .connectors();
+    }
+
+    static DryRun open(Invocation invocation) throws UsageException {
+        Path file = invocation.value("config").map(Path::of).orElse(null);
+        List<String> overrides = new ArrayList<>(invocation.values("override"));
+        ServerConfig server = ServerConfig.load(file, overrides);
+        String brokers = invocation
+                .value("bootstrap-servers")
+                .orElse(Objects.requireNonNullElse(server.bootstrapServers(), "127.0.0.1:9092"));
+        List<String> folders = new ArrayList<>(invocation.values("plugin-path"));
+        folders.addAll(MillraceServer.workerConfig(server, brokers).pluginPath());
+        overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH + "=" + String.join(",", folders));
+        return new DryRun(MillraceServer.workerConfig(ServerConfig.load(file, overrides), brokers));
+    }
+}
