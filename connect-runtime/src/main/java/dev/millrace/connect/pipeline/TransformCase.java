@@ -49,7 +49,7 @@ public record TransformCase(
             for (int i = 0; i < Math.max(wanted.size(), actual.size()); i++) {
                 compare(path + "[" + i + "]", wanted.path(i), actual.path(i), differences);
             }
-        } else if (wanted.isNumber() && actual.isNumber()
+        } else if ((wanted.isNumber() && actual.isNumber())
                 ? wanted.decimalValue().compareTo(actual.decimalValue()) != 0
                 : !wanted.equals(actual)) {
             differences.add(path + ": expected " + shown(wanted) + ", got " + shown(actual));

@@ -29,6 +29,10 @@ final class ChainDefinition {
             SettingGroup group = new SettingGroup("Transforms: " + alias, 0);
             addType(named, prefix, group, PluginType.TRANSFORMATION, "Transformation", config);
             embed(definition, prefix, group, plugins, PluginType.TRANSFORMATION, config.get(prefix + "type"));
+// A transformation such as Nested names another one.
+for (String inner = prefix + "transform."; definition.names().contains(inner + "type"); inner += "transform.") {
+embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(inner + "type"));
+}
             group.add(
                     definition,
                     prefix + "negate",
