@@ -60,6 +60,7 @@
     <java-websocket.version>1.6.0</java-websocket.version>
     <commons-rng.version>1.7</commons-rng.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <cel.version>0.15.0</cel.version>
     <asm.version>9.9.1</asm.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The version that kafka-raft brings. -->
@@ -172,6 +173,11 @@
       <dependency>
         <groupId>dev.millrace</groupId>
         <artifactId>millrace-connector-social</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-connector-transforms</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -315,6 +321,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-text</artifactId>
         <version>${commons-text.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.cel</groupId>
+        <artifactId>cel</artifactId>
+        <version>${cel.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

@@ -20,6 +20,7 @@
     <module>elasticsearch</module>
     <module>jdbc</module>
     <module>social</module>
+    <module>transforms</module>
   </modules>
 
   <build>
@@ -30,6 +31,12 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
+          <!-- The service files name all plugins, so a worker need not search the libraries at its start. -->
+          <archive>
+            <manifestEntries>
+              <Millrace-Plugin-Services>complete</Millrace-Plugin-Services>
+            </manifestEntries>
+          </archive>
         </configuration>
       </plugin>
       <!-- Jars of an earlier version would be loaded too. -->

@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-transforms</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
       <artifactId>millrace-example-twitter-trending</artifactId>
       <version>${project.version}</version>
     </dependency>

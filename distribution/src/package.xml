@@ -38,6 +38,10 @@
       <outputDirectory>plugins</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>../connectors/transforms/target/plugins</directory>
+      <outputDirectory>plugins</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../config</directory>
       <outputDirectory>config</outputDirectory>
     </fileSet>

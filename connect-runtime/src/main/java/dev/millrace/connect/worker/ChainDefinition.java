@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Defines the settings of the transformations, predicates and dead letter queue that a connector's config names. */
+/** Defines the settings of the transformations and predicates that a connector's config names. */
 final class ChainDefinition {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChainDefinition.class);
@@ -22,17 +22,20 @@ final class ChainDefinition {
     private ChainDefinition() {}
 
     static void add(ConfigDef definition, Plugins plugins, Map<String, String> config) {
-        DeadLetterSettings.define(definition, config);
         PluginSettings named = new PluginSettings(definition, plugins);
         for (String alias : ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS))) {
             String prefix = ConnectorDefinition.TRANSFORMS + "." + alias + ".";
             SettingGroup group = new SettingGroup("Transforms: " + alias, 0);
             addType(named, prefix, group, PluginType.TRANSFORMATION, "Transformation", config);
-            embed(definition, prefix, group, plugins, PluginType.TRANSFORMATION, config.get(prefix + "type"));
-// A transformation such as Nested names another one.
-for (String inner = prefix + "transform."; definition.names().contains(inner + "type"); inner += "transform.") {
-embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(inner + "type"));
-}
+            if (!embed(definition, prefix, group, plugins, PluginType.TRANSFORMATION, config.get(prefix + "type"))) {
+                continue;
+            }
+            // A transformation such as Nested names another one.
+            for (String inner = prefix + "transform.";
+                    definition.names().contains(inner + "type");
+                    inner += "transform.") {
+                embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(inner + "type"));
+            }
             group.add(
                     definition,
                     prefix + "negate",
@@ -40,8 +43,8 @@ embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(i
                     false,
                     null,
                     Importance.MEDIUM,
-                    Width.MEDIUM,
-                    "Negate",
+                    Width.NONE,
+                    "negate",
                     "Whether to transform the records that don't match the predicate instead.");
             group.add(
                     definition,
@@ -50,8 +53,8 @@ embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(i
                     null,
                     oneOf(config),
                     Importance.MEDIUM,
-                    Width.MEDIUM,
-                    "Predicate",
+                    Width.NONE,
+                    "predicate",
                     "The name of the predicate that selects the records to transform.");
         }
         for (String alias : ConnectorDefinition.list(config.get(ConnectorDefinition.PREDICATES))) {
@@ -90,9 +93,9 @@ embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(i
     }
 
     /**
-     * Adds the settings of a plugin. A missing plugin adds none; the validation reports it at the setting that names it.
+     * Adds the settings of a plugin. Returns false for a missing plugin; the validation reports it at the setting that names it.
      */
-    private static void embed(
+    private static boolean embed(
             ConfigDef definition,
             String prefix,
             SettingGroup group,
@@ -100,13 +103,15 @@ embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(i
             PluginType type,
             @Nullable String name) {
         if (name == null) {
-            return;
+            return false;
         }
         try {
             Plugin plugin = plugins.find(type, name, prefix + "type");
             group.embed(definition, prefix, PluginDefinition.of(plugin));
+            return true;
         } catch (ConnectException e) {
             LOG.debug("No definition of {}", name, e);
+            return false;
         }
     }
 

@@ -20,6 +20,7 @@ final class OwnSettings {
     }
 
     static void addUsed(ConfigDef definition, Map<String, String> config) {
+        DeadLetterSettings.define(definition, config);
         DEFINITION.configKeys().values().stream()
                 .filter(key -> config.containsKey(key.name))
                 .forEach(definition::define);

@@ -1,0 +1,129 @@
+package dev.millrace.connector.transforms;
+
+import dev.cel.common.values.NullValue;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** Sets one place in a record to the result of an expression. One thread only. */
+final class Assignment {
+
+    private static final Schema EMPTY = SchemaBuilder.struct().optional().build();
+    private static final Map<String, Schema> FIXED_TYPES = Map.of(
+            "topic", Schema.STRING_SCHEMA, "partition", Schema.OPTIONAL_INT32_SCHEMA, "timestamp", Timestamp.SCHEMA);
+
+    private final RecordPath target;
+    private final @Nullable Schema type;
+    private final Expression expression;
+
+    /** The expression, if it only names a field. That field is copied with its schema. */
+    private final @Nullable RecordPath copied;
+
+    private final Fields fields = new Fields();
+
+    Assignment(RecordPath target, @Nullable Schema declared, String expression) {
+        if (declared != null && FIXED_TYPES.containsKey(target.root())) {
+            throw new IllegalArgumentException(target + " has a fixed type: remove the declared one");
+        }
+        this.target = target;
+        this.type = declared == null ? FIXED_TYPES.get(target.root()) : declared;
+        this.expression = new Expression(expression);
+        this.copied = type == null ? RecordPath.find(expression).orElse(null) : null;
+    }
+
+    <R extends ConnectRecord<R>> R apply(R record) {
+        if (record.value() == null && target.root().equals("value")) {
+            return record;
+        }
+        try {
+            return result(record).map(data -> set(record, data)).orElse(record);
+        } catch (DataException e) {
+            throw new DataException(target + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Optional<SchemaAndValue> result(ConnectRecord<?> record) {
+        boolean withSchema = needsSchema(record);
+        if (copied != null && copied.whole(record).value() != null) {
+            SchemaAndValue field = copied.read(record);
+            if (field != null && (target.names().isEmpty() || withSchema == (field.schema() != null))) {
+                return Optional.of(field);
+            }
+        }
+        return expression.evaluate(record).map(result -> {
+            if (result instanceof NullValue && (target.names().isEmpty() || !target.isInKeyOrValue())) {
+                return SchemaAndValue.NULL;
+            }
+            SchemaAndValue before = target.read(record);
+            Schema schema = type == null && withSchema
+                    ? ResultSchemas.of(result, before == null ? null : before.schema())
+                    : type;
+            return new SchemaAndValue(schema, ResultValues.of(result, schema));
+        });
+    }
+
+    /** A field follows the key or value around it. A new key, and a header, follow the value. */
+    private boolean needsSchema(ConnectRecord<?> record) {
+        return target.root().equals("key") && record.key() != null
+                ? record.keySchema() != null
+                : record.valueSchema() != null;
+    }
+
+    private <R extends ConnectRecord<R>> R set(R record, SchemaAndValue data) {
+        if (target.isInKeyOrValue()) {
+            SchemaAndValue whole = target.whole(record);
+            return target.withWhole(record, put(whole.value() == null ? null : whole, 0, data, needsSchema(record)));
+        }
+        String topic = record.topic();
+        Integer partition = record.kafkaPartition();
+        Long timestamp = record.timestamp();
+        Headers headers = record.headers().duplicate();
+        switch (target.root()) {
+            case "topic" -> topic = (String) data.value();
+            case "partition" -> partition = (Integer) data.value();
+            case "timestamp" ->
+                timestamp = data.value() instanceof java.util.Date date
+                        ? Timestamp.fromLogical(Timestamp.SCHEMA, date)
+                        : null;
+            default -> headers.remove(target.names().get(0)).add(target.names().get(0), data);
+        }
+        if (topic == null && target.root().equals("topic")) {
+            throw new DataException("the result is null");
+        }
+        if (partition != null && partition < 0 && target.root().equals("partition")) {
+            throw new DataException("the result is negative");
+        }
+        return record.newRecord(
+                topic,
+                partition,
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                timestamp,
+                headers);
+    }
+
+    /** Sets a field, and creates the missing structs or maps around it. */
+    private SchemaAndValue put(@Nullable SchemaAndValue present, int depth, SchemaAndValue data, boolean withSchema) {
+        if (depth == target.names().size()) {
+            return data;
+        }
+        SchemaAndValue parent = present;
+        if (parent == null || parent.value() == null) {
+            Schema schema = !withSchema ? null : parent == null ? EMPTY : parent.schema();
+            parent = new SchemaAndValue(
+                    schema, schema != null && schema.type() == Schema.Type.STRUCT ? new Struct(schema) : Map.of());
+        }
+        String name = target.names().get(depth);
+        return fields.with(parent, name, put(Fields.get(parent, name), depth + 1, data, withSchema));
+    }
+}

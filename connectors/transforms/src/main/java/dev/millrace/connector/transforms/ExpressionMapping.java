@@ -1,0 +1,80 @@
+package dev.millrace.connector.transforms;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.components.Versioned;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.transforms.Transformation;
+
+/** Sets parts of a record to the results of expressions, in order, and then removes fields. */
+public final class ExpressionMapping<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+
+    private static final String SET = "set";
+    private static final String REMOVE = "remove";
+
+    private final List<UnaryOperator<R>> steps = new ArrayList<>();
+
+    @Override
+    public ConfigDef config() {
+        return new ConfigDef()
+                .define(
+                        SET,
+                        ConfigDef.Type.STRING,
+                        "",
+                        Settings.parsedBy(Assignments::parse),
+                        ConfigDef.Importance.HIGH,
+                        "Assignments of the form PATH[: TYPE] = EXPRESSION, on separate lines or separated by semicolons.")
+                .define(
+                        REMOVE,
+                        ConfigDef.Type.LIST,
+                        "",
+                        Settings.parsedBy(RecordPath::ofField),
+                        ConfigDef.Importance.MEDIUM,
+                        "The paths of the fields and headers to remove.");
+    }
+
+    @Override
+    public void configure(Map<String, ?> settings) {
+        AbstractConfig config = new AbstractConfig(config(), settings, false);
+        steps.clear();
+        Assignments.parse(config.getString(SET)).forEach(assignment -> steps.add(assignment::apply));
+        config.getList(REMOVE).forEach(path -> steps.add(removal(RecordPath.ofField(path))));
+    }
+
+    private UnaryOperator<R> removal(RecordPath path) {
+        if (path.isInKeyOrValue()) {
+            FieldEdit edit = new FieldEdit(path);
+            return record -> edit.apply(record, field -> null);
+        }
+        return record -> record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                record.keySchema(),
+                record.key(),
+                record.valueSchema(),
+                record.value(),
+                record.timestamp(),
+                record.headers().duplicate().remove(path.names().get(0)));
+    }
+
+    @Override
+    public R apply(R record) {
+        R current = record;
+        for (UnaryOperator<R> step : steps) {
+            current = step.apply(current);
+        }
+        return current;
+    }
+
+    @Override
+    public String version() {
+        return Settings.VERSION;
+    }
+
+    @Override
+    public void close() {}
+}

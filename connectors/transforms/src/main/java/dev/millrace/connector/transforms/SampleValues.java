@@ -1,0 +1,33 @@
+package dev.millrace.connector.transforms;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+
+/** Makes up the smallest value of a schema, to learn the schema that a transformation turns it into. */
+final class SampleValues {
+
+    private SampleValues() {}
+
+    static Object of(Schema schema) {
+        return switch (ResultSchemas.kind(schema)) {
+            case "struct" -> {
+                Struct struct = new Struct(schema);
+                schema.fields().stream()
+                        .filter(field -> !field.schema().isOptional())
+                        .forEach(field -> struct.put(field, of(field.schema())));
+                yield struct;
+            }
+            case "array" -> List.of();
+            case "map" -> Map.of();
+            case "string" -> "0";
+            case "boolean" -> false;
+            case "bytes" -> new byte[0];
+            case "timestamp" -> Timestamp.toLogical(Timestamp.SCHEMA, 0);
+            default -> Objects.requireNonNull(ResultValues.of(0L, schema));
+        };
+    }
+}
