@@ -26,6 +26,9 @@ public final class Converters {
     private final Converter keys;
     private final Converter values;
     private final HeaderConverter headers;
+    private final Class<?> keyClass;
+    private final Class<?> valueClass;
+    private final Class<?> headerClass;
 
     private RecordHeaders outgoing = new RecordHeaders();
 
@@ -37,15 +40,23 @@ public final class Converters {
     private final Function<ConsumerRecord<byte[], byte[]>, ConnectHeaders> headersIn = this::headersIn;
 
     public Converters(Converter keys, Converter values, HeaderConverter headers) {
+        this(keys, values, headers, Object::getClass);
+    }
+
+    /** Creates converters that may be proxies. {@code classOf} returns the class to name in errors. */
+    public Converters(Converter keys, Converter values, HeaderConverter headers, Function<Object, Class<?>> classOf) {
+        this.keyClass = classOf.apply(keys);
+        this.valueClass = classOf.apply(values);
+        this.headerClass = classOf.apply(headers);
         this.keys = keys;
         this.values = values;
         this.headers = headers;
     }
 
     ProducerRecord<byte[], byte[]> toBroker(SourceRecord record, ErrorHandler errors) throws RecordSkippedException {
-        Headers converted = errors.run(Stage.HEADER_CONVERTER, headers.getClass(), headersOut, record);
-        byte[] key = errors.run(Stage.KEY_CONVERTER, keys.getClass(), keyOut, record);
-        byte[] value = errors.run(Stage.VALUE_CONVERTER, values.getClass(), valueOut, record);
+        Headers converted = errors.run(Stage.HEADER_CONVERTER, headerClass, headersOut, record);
+        byte[] key = errors.run(Stage.KEY_CONVERTER, keyClass, keyOut, record);
+        byte[] value = errors.run(Stage.VALUE_CONVERTER, valueClass, valueOut, record);
         return new ProducerRecord<>(
                 record.topic(), record.kafkaPartition(), timestamp(record.timestamp()), key, value, converted);
     }
@@ -68,9 +79,9 @@ public final class Converters {
     }
 
     SinkRecord fromBroker(ConsumerRecord<byte[], byte[]> record, ErrorHandler errors) throws RecordSkippedException {
-        SchemaAndValue key = errors.run(Stage.KEY_CONVERTER, keys.getClass(), keyIn, record);
-        SchemaAndValue value = errors.run(Stage.VALUE_CONVERTER, values.getClass(), valueIn, record);
-        ConnectHeaders converted = errors.run(Stage.HEADER_CONVERTER, headers.getClass(), headersIn, record);
+        SchemaAndValue key = errors.run(Stage.KEY_CONVERTER, keyClass, keyIn, record);
+        SchemaAndValue value = errors.run(Stage.VALUE_CONVERTER, valueClass, valueIn, record);
+        ConnectHeaders converted = errors.run(Stage.HEADER_CONVERTER, headerClass, headersIn, record);
         return sinkRecord(record, key, value, converted);
     }
 

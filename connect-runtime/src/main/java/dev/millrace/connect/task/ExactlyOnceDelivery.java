@@ -31,6 +31,9 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** The shortest time between two commits made because the connector has no records. */
     private static final long IDLE_COMMIT_INTERVAL_MS = 500;
 
+    /** Connectors do timed work in their commit method, such as MirrorMaker's offset syncs, also without records. */
+    private static final long IDLE_HOOK_INTERVAL_MS = 5_000;
+
     private final SourceTaskSettings settings;
     private final Producer<byte[], byte[]> producer;
     private final OffsetTopic offsetTopic;
@@ -47,6 +50,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private int lettersSent;
     private long uncommitted;
     private long lastCommitMs;
+    private long nextIdleHookMs;
 
     /** The topic of this connector's offsets, and the keys in it. */
     public interface OffsetTopic {
@@ -148,6 +152,12 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
 
     @Override
     public void idle(long nowMs) {
+        if (!open && offsets.isEmpty() && nowMs >= nextIdleHookMs) {
+            if (nextIdleHookMs > 0) {
+                settings.hooks().offsetsCommitted();
+            }
+            nextIdleHookMs = nowMs + IDLE_HOOK_INTERVAL_MS;
+        }
         if (boundary instanceof TransactionBoundary.Interval
                 && !offsets.isEmpty()
                 && nowMs >= lastCommitMs + IDLE_COMMIT_INTERVAL_MS) {

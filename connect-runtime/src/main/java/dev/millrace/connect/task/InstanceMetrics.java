@@ -25,6 +25,7 @@ final class InstanceMetrics implements PluginMetrics {
     }
 
     @Override
+    @SuppressWarnings("NonApiType") // The interface has this type.
     public MetricName metricName(String name, String description, LinkedHashMap<String, String> tags) {
         return metrics.metricName(name, description, tags);
     }

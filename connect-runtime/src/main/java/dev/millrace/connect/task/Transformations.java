@@ -21,10 +21,15 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
      *
      * @param predicate null to transform all records
      * @param negate whether to transform the records that don't match the predicate
+     * @param type the class to name in errors, since the transformation may be a proxy
      */
     public record Link<R extends ConnectRecord<R>>(
-            Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate)
+            Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate, Class<?> type)
             implements Function<R, @Nullable R> {
+        public Link(Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate) {
+            this(transformation, predicate, negate, transformation.getClass());
+        }
+
         @Override
         public @Nullable R apply(R record) {
             return predicate == null || predicate.test(record) != negate ? transformation.apply(record) : record;
@@ -36,7 +41,7 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
     R apply(R record, ErrorHandler errors) throws RecordSkippedException {
         R current = record;
         for (Link<R> link : links) {
-            R next = errors.run(Stage.TRANSFORMATION, link.transformation().getClass(), link, current);
+            R next = errors.run(Stage.TRANSFORMATION, link.type(), link, current);
             if (next == null) {
                 return null;
             }

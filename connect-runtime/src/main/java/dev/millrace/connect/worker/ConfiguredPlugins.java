@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.Converters;
@@ -75,7 +76,8 @@ final class ConfiguredPlugins {
         return new Converters(
                 converter("key.converter", config.keyConverter(), true, connectorConfig),
                 converter("value.converter", config.valueConverter(), false, connectorConfig),
-                headerConverter(connectorConfig));
+                headerConverter(connectorConfig),
+                PluginProxy::classOf);
     }
 
     private Converter converter(String setting, String standard, boolean isKey, Map<String, String> connectorConfig) {
@@ -126,7 +128,8 @@ final class ConfiguredPlugins {
             own.remove("negate");
             Transformation<R> transformation = transformation(alias, own);
             Predicate<R> condition = predicate == null ? null : this.<R>predicate(predicate, connectorConfig);
-            links.add(new Transformations.Link<R>(transformation, condition, negate));
+            links.add(new Transformations.Link<R>(
+                    transformation, condition, negate, PluginProxy.classOf(transformation)));
         }
         return new Transformations<>(links);
     }

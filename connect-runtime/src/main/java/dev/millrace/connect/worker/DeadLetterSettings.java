@@ -7,7 +7,6 @@ import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigDef.Type;
 
 /**
  * The dead letter settings of a connector.
@@ -20,16 +19,21 @@ record DeadLetterSettings(String topic, short replicas, boolean withContext, Put
     private static final String CONSECUTIVE_MAX = "errors.deadletterqueue.put.consecutive.max";
 
     private static final ConfigDef KAFKAS = new ConfigDef()
-            .define(ConnectorDefinition.DLQ_TOPIC, Type.STRING, "", Importance.MEDIUM, "The topic for skipped records.")
+            .define(
+                    ConnectorDefinition.DLQ_TOPIC,
+                    ConfigDef.Type.STRING,
+                    "",
+                    Importance.MEDIUM,
+                    "The topic for skipped records.")
             .define(
                     ConnectorDefinition.DLQ_COPIES,
-                    Type.SHORT,
+                    ConfigDef.Type.SHORT,
                     (short) 3,
                     Importance.MEDIUM,
                     "The replication factor of that topic.")
             .define(
                     ConnectorDefinition.DLQ_CONTEXT,
-                    Type.BOOLEAN,
+                    ConfigDef.Type.BOOLEAN,
                     false,
                     Importance.MEDIUM,
                     "A source always adds the error headers.");
@@ -37,14 +41,14 @@ record DeadLetterSettings(String topic, short replicas, boolean withContext, Put
     private static final ConfigDef PUT = new ConfigDef()
             .define(
                     PUT_MODE,
-                    Type.STRING,
+                    ConfigDef.Type.STRING,
                     "auto",
                     ConfigDef.CaseInsensitiveValidString.in("auto", "buffered", "unbuffered", "off"),
                     Importance.LOW,
                     "How the bad record of a failed write is searched for.")
             .define(
                     CONSECUTIVE_MAX,
-                    Type.INT,
+                    ConfigDef.Type.INT,
                     10,
                     ConfigDef.Range.atLeast(1),
                     Importance.LOW,

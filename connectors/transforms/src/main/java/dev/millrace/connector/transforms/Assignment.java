@@ -72,7 +72,7 @@ final class Assignment {
 
     /** A field follows the key or value around it. A new key, and a header, follow the value. */
     private boolean needsSchema(ConnectRecord<?> record) {
-        return target.root().equals("key") && record.key() != null
+        return (target.root().equals("key") && record.key() != null)
                 ? record.keySchema() != null
                 : record.valueSchema() != null;
     }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds decimals to CEL, and arithmetic between ints and doubles: JSON without a schema has both 10 and 10.5 in one field. */
+@SuppressWarnings("Immutable") // The captured operators have no state.
 final class NumberFunctions {
 
     private static final Map<Class<?>, CelType> TYPES = Map.of(

@@ -33,12 +33,29 @@ class DeadLetterReplayIT {
     Path folder;
 
     private MillraceServer start() {
-        return MillraceServer.start(ServerConfig.of(Map.of("log.dirs", folder.resolve("log").toString(), "listeners", "PLAINTEXT://127.0.0.1:0", "http.listeners", "http://127.0.0.1:0", "group.initial.rebalance.delay.ms", "0", "connect.plugin.path", ""), Map.of()));
+        return MillraceServer.start(ServerConfig.of(
+                Map.of(
+                        "log.dirs",
+                        folder.resolve("log").toString(),
+                        "listeners",
+                        "PLAINTEXT://127.0.0.1:0",
+                        "http.listeners",
+                        "http://127.0.0.1:0",
+                        "group.initial.rebalance.delay.ms",
+                        "0",
+                        "connect.plugin.path",
+                        ""),
+                Map.of()));
     }
 
     private static void produce(MillraceServer server, int from, int to) {
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", server.bootstrapServers(), "max.in.flight.requests.per.connection", 1), new StringSerializer(), new StringSerializer())) {
-            IntStream.range(from, to).forEach(id -> producer.send(new ProducerRecord<>("orders", "{\"id\":" + id + "}")));
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of(
+                        "bootstrap.servers", server.bootstrapServers(), "max.in.flight.requests.per.connection", 1),
+                new StringSerializer(),
+                new StringSerializer())) {
+            IntStream.range(from, to)
+                    .forEach(id -> producer.send(new ProducerRecord<>("orders", "{\"id\":" + id + "}")));
         }
     }
 
@@ -55,11 +72,31 @@ class DeadLetterReplayIT {
     @ValueSource(booleans = {true, false})
     void one_refused_row_of_3000_is_written_once_after_the_fix(boolean withHeaders) throws SQLException {
         String url = "jdbc:h2:file:" + folder.resolve("db");
-        Map<String, String> config = new HashMap<>(Map.of("connector.class", "dev.millrace.connector.jdbc.JdbcSinkConnector", "connection.url", url, "connection.user", "sa", "exactly.once", "true", "quote.sql.identifiers", "never",
-                "value.converter", "org.apache.kafka.connect.json.JsonConverter", "value.converter.schemas.enable", "false", "consumer.override.max.poll.records", "3000", "errors.tolerance", "all", "errors.deadletterqueue.topic.name", "dlq"));
+        Map<String, String> config = new HashMap<>(Map.of(
+                "connector.class",
+                "dev.millrace.connector.jdbc.JdbcSinkConnector",
+                "connection.url",
+                url,
+                "connection.user",
+                "sa",
+                "exactly.once",
+                "true",
+                "quote.sql.identifiers",
+                "never",
+                "value.converter",
+                "org.apache.kafka.connect.json.JsonConverter",
+                "value.converter.schemas.enable",
+                "false",
+                "consumer.override.max.poll.records",
+                "3000",
+                "errors.tolerance",
+                "all",
+                "errors.deadletterqueue.topic.name",
+                "dlq"));
         config.put("errors.deadletterqueue.context.headers.enable", Boolean.toString(withHeaders));
         config.put(withHeaders ? "topics.regex" : "topics", "orders");
-        try (Connection database = DriverManager.getConnection(url, "sa", ""); Statement sql = database.createStatement()) {
+        try (Connection database = DriverManager.getConnection(url, "sa", "");
+                Statement sql = database.createStatement()) {
             sql.execute("CREATE TABLE orders (id BIGINT, CONSTRAINT strict CHECK (id <> 1717))");
             try (MillraceServer server = start()) {
                 produce(server, 0, 3_000);
@@ -73,7 +110,10 @@ class DeadLetterReplayIT {
                 awaitRows(sql, 3_000);
             }
             try (MillraceServer server = start()) {
-                assertThat(new DeadLetterRequests(server.connectWorker()).replay("table", Set.of(), 10).replayed()).isZero();
+                assertThat(new DeadLetterRequests(server.connectWorker())
+                                .replay("table", Set.of(), 10)
+                                .replayed())
+                        .isZero();
                 produce(server, 3_000, 3_001);
                 awaitRows(sql, 3_001);
             }
