@@ -74,6 +74,18 @@ class ExactlyOnceDeliveryTest {
         }
 
         @Test
+        void calls_the_commit_of_an_idle_connector_at_intervals() {
+            build(new TransactionBoundary.Poll());
+            step();
+            harness.clock.nowMs += 5_000;
+            step();
+            step();
+
+            assertThat(harness.task.commits).isEqualTo(1);
+            assertThat(harness.producer.commitCount()).isZero();
+        }
+
+        @Test
         void is_idle_after_a_poll_that_returned_nothing() {
             build(new TransactionBoundary.Poll());
             harness.task.returns(record(1));
