@@ -268,12 +268,14 @@ public final class Plugins implements Closeable {
         String hint = NearestName.of(name, known)
                 .or(() -> NearestName.of(name.substring(name.lastIndexOf('.') + 1), known))
                 .map(near -> "; did you mean \"" + near + "\"?")
-                .orElseGet(() -> "; there are: "
-                        + types.stream()
-                                .flatMap(type -> of(type).stream())
-                                .map(Plugin::className)
-                                .sorted()
-                                .collect(Collectors.joining(", ")));
+                .orElseGet(() -> known.isEmpty()
+                        ? "; add its jars to one of these folders"
+                        : "; there are: "
+                                + types.stream()
+                                        .flatMap(type -> of(type).stream())
+                                        .map(Plugin::className)
+                                        .sorted()
+                                        .collect(Collectors.joining(", ")));
         return "No " + titles + " is called \"" + name + "\"" + (setting.isEmpty() ? "" : " (setting " + setting + ")")
                 + ": looked on the class path and in plugin.path " + pluginPath + hint;
     }

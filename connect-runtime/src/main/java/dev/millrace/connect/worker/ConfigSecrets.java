@@ -138,7 +138,8 @@ public final class ConfigSecrets {
         Map<String, String> after = encrypted.decrypt(withStoredValues(wanted, stored));
         Map<String, String> before = encrypted.decrypt(stored);
         return Stream.concat(after.keySet().stream(), before.keySet().stream())
-                .filter(setting -> !Objects.equals(after.get(setting), before.get(setting)))
+                .filter(setting -> after.containsKey(setting) != before.containsKey(setting)
+                        || !Objects.equals(after.get(setting), before.get(setting)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -148,7 +149,21 @@ public final class ConfigSecrets {
     }
 
     Map<String, String> toStore(Map<String, String> task, Map<String, String> connector) {
-        return literals(connector).replace(encrypted.withFirstKey(task), encrypted::encrypt);
+        if (!encrypted.encrypts()) {
+            return encrypted.decrypt(task);
+        }
+        Set<String> defined = passwords
+                .apply(connector)
+                .orElseThrow(
+                        () -> new RequestRefusedException(
+                                503,
+                                "A plugin does not define its settings, so their secrets can't be encrypted: validate the config to see the cause"));
+        return new LiteralSecrets(defined).replace(encrypted.withFirstKey(task), encrypted::encrypt);
+    }
+
+    /** Returns the reference for a secret, or the secret if the worker has no key. */
+    String encrypt(String secret) {
+        return encrypted.encrypt(secret);
     }
 
     /** Logs the settings of a stored config whose secrets are readable. */

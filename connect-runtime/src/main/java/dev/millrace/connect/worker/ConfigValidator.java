@@ -126,7 +126,8 @@ final class ConfigValidator {
                     plugin.className() + ".config() must return a ConfigDef that is not null.");
         }
         Map<String, ConfigValue> values = new LinkedHashMap<>(common.validateAll(config));
-        Config judged = pluginChecks ? connector.validate(new HashMap<>(config)) : new Config(own.validate(config));
+        Config judged =
+                pluginChecks ? connector.validate(new HashMap<>(withNulls)) : new Config(own.validate(withNulls));
         if (judged == null) {
             throw RequestRefusedException.badRequest(
                     plugin.className() + ".validate() must return a Config that is not null.");
@@ -144,8 +145,7 @@ final class ConfigValidator {
         Map<String, ConfigKey> keys = new LinkedHashMap<>(common.configKeys());
         keys.putAll(own.configKeys());
         withNulls.forEach((name, value) -> {
-            ConfigKey key = own.configKeys().get(name);
-            if (value == null && (key == null || key.defaultValue != null)) {
+            if (value == null && (common.names().contains(name) || !own.names().contains(name))) {
                 error(values, name, "Null value can not be supplied as the configuration value.");
                 values.computeIfAbsent(name, ConfigValue::new).value(null);
             }
@@ -250,7 +250,6 @@ final class ConfigValidator {
             values.computeIfAbsent(setting, ConfigValue::new).value(plugin.publicName());
         } catch (ConnectException e) {
             error(values, setting, e.getMessage());
-            values.computeIfAbsent(setting, ConfigValue::new).value(null);
         }
     }
 

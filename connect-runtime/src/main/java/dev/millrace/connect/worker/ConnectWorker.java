@@ -196,7 +196,7 @@ public final class ConnectWorker implements AutoCloseable {
     private Map<String, String> toStore(String name, Map<String, String> connectorConfig) {
         Map<String, String> complete = withStoredSecrets(named(name, connectorConfig));
         ConfigValidator.requireValid(name, worker().validator().validate(complete));
-        complete.values().removeIf(Objects::isNull);
+
         return ConfigSecrets.of(this).toStore(complete);
     }
 

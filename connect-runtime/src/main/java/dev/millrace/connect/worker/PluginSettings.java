@@ -37,7 +37,7 @@ final class PluginSettings {
 
         @Override
         public boolean visible(String name, Map<String, Object> config) {
-            return !values.isEmpty();
+            return true;
         }
     }
 

@@ -122,11 +122,15 @@ final class Secrets implements AutoCloseable {
         return resolve(KnownSecrets.Use.VALIDATION, config, ttlMs -> {});
     }
 
-    private void remember(KnownSecrets.Use use, Set<String> values) {
-        // Plugins often put a password into a URL, and log that.
-        List<String> forms = values.stream()
-                .flatMap(value -> Stream.of(value, URLEncoder.encode(value, UTF_8)))
+    /** Returns the values with the forms that plugins often give them: trimmed, and as part of a URL. */
+    private static List<String> forms(Set<String> values) {
+        return values.stream()
+                .flatMap(value -> Stream.of(value, value.strip(), URLEncoder.encode(value.strip(), UTF_8)))
                 .toList();
+    }
+
+    private void remember(KnownSecrets.Use use, Set<String> values) {
+        List<String> forms = forms(values);
         known.add(use, forms);
         KnownSecrets.OF_PROCESS.add(use, forms);
     }
@@ -134,6 +138,8 @@ final class Secrets implements AutoCloseable {
     /** Returns a task's config for the config topic: with references in place of the values that the connector has copied. */
     Map<String, String> restore(Map<String, String> taskConfig, Map<String, String> raw, Map<String, String> resolved) {
         Map<String, String> references = provided.referencesByValue(raw, resolved);
+        // No reference of the provider gives a changed value.
+        forms(references.keySet()).forEach(form -> references.computeIfAbsent(form, configs::encrypt));
         return configs.toStore(CopiedSecrets.replace(taskConfig, resolved, raw, references), raw);
     }
 

@@ -2,12 +2,48 @@ package dev.millrace.connect.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.secret.EncryptedValues;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SecretsTest {
 
     private final Secrets secrets = new Secrets(Map.of("vault", new ExpiringProvider()));
+
+    @Test
+    void an_encoded_copy_is_encrypted_if_the_worker_has_a_key() throws IOException {
+        var worker =
+                WorkerConfig.of(Map.of("bootstrap.servers", "127.0.0.1:1", EncryptedValues.KEYS, "A".repeat(43) + "="));
+        try (Plugins plugins =
+                        Plugins.discover(List.of(), "service_load", getClass().getClassLoader());
+                var keyed = new Secrets(worker, plugins)) {
+            Map<String, String> raw = keyed.configs().toStore(Map.of("password", "x&y/z"));
+            Map<String, String> task = Map.of("query", "?p=x%26y%2Fz");
+
+            Map<String, String> stored = keyed.restore(task, raw, keyed.resolve(raw));
+
+            assertThat(stored.get("query")).startsWith("?p=${millrace-encrypted:");
+            assertThat(keyed.resolve(stored)).isEqualTo(task);
+        }
+    }
+
+    @Test
+    void null_values_pass_through() {
+        Map<String, String> raw = new HashMap<>(Map.of("login", "${vault:1:k}"));
+        raw.put("password", null);
+        Map<String, String> resolved = secrets.resolve(raw);
+
+        assertThat(secrets.restore(resolved, raw, resolved)).isEqualTo(raw);
+        assertThat(secrets.configs().shown(raw)).isEqualTo(raw);
+        assertThat(secrets.configs().shown(raw, raw)).isEqualTo(raw);
+        assertThat(secrets.configs().changed(raw, raw)).isEmpty();
+        assertThat(secrets.configs().changed(Map.of("login", "${vault:1:k}"), raw))
+                .containsExactly("password");
+    }
 
     @Test
     void a_value_that_is_part_of_a_setting_is_hidden() {
