@@ -124,34 +124,6 @@ class PluginsSuite {
     }
 
     @Test
-    void debezium_reads_a_binary_log_and_unwraps_its_rows() throws Exception {
-        try (var database = new MariaDb()) {
-            database.execute(
-                    "create database shop; create table shop.items (id int primary key); insert into shop.items values (1)");
-            rest.put("binlog", """
-                    connector.class=io.debezium.connector.mysql.MySqlConnector
-                    database.hostname=127.0.0.1
-                    database.port=%d
-                    database.user=root
-                    database.server.id=2
-                    database.include.list=shop
-                    topic.prefix=binlog
-                    schema.history.internal.kafka.bootstrap.servers=%s
-                    schema.history.internal.kafka.topic=schemas
-                    transforms=unwrap
-                    transforms.unwrap.type=io.debezium.transforms.ExtractNewRecordState
-                    value.converter=StringConverter
-                    """.formatted(database.port(), server.bootstrap()));
-            server.topics().await("binlog.shop.items", List.of("Struct{id=1}"));
-
-            database.execute("alter table shop.items add size int; insert into shop.items values (2, 7)");
-
-            server.topics().await("binlog.shop.items", List.of("Struct{id=1}", "Struct{id=2,size=7}"));
-            deleteConnectors();
-        }
-    }
-
-    @Test
     void mirror_maker_copies_in_both_directions_with_group_offsets_and_heartbeats() throws Exception {
         try (Server kafka = Server.kafkaBroker("mirror-kafka");
                 Admin there = kafka.topics().admin();

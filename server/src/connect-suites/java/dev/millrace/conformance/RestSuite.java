@@ -42,7 +42,8 @@ class RestSuite {
                 """.formatted(Artifacts.pluginPath(":connect-file:"));
         try (Server broker = Server.millrace("rest-broker", "");
                 Server kafka = Server.kafkaWorker("rest-kafka", broker, settings);
-                Server millrace = Server.millrace("rest-millrace", settings.replaceAll("(?m)^", "connect."))) {
+                Server millrace = Server.millrace(
+                        "rest-millrace", (settings + "auto.restart.max.attempts=0").replaceAll("(?m)^", "connect."))) {
             Files.writeString(kafka.file("in.txt"), "a\nb\nc\n");
             Files.writeString(millrace.file("in.txt"), "a\nb\nc\n");
             for (Step step : script.steps()) {
