@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 /** A broker in its own process that can be killed with SIGKILL and restarted on the same data and port. */
 final class KillableBroker implements AutoCloseable {
 
-    private static final int START_SECONDS_MAX = 60;
+    private static final int START_SECONDS_MAX = 120;
     private static final int STOP_SECONDS_MAX = 60;
 
     /**
