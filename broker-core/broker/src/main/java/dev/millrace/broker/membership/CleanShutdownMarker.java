@@ -33,7 +33,7 @@ public final class CleanShutdownMarker {
         return epochs.size() == 1 ? epochs.get(0) : BrokerSession.NO_EPOCH;
     }
 
-    /** The number of directories reveals one that was taken out of log.dirs, with its records. */
+    /** The number of directories reveals that log.dirs has lost a directory and its records. */
     private static long read(Disk disk, int directories) {
         try {
             boolean ofKafka = disk.exists(KafkaTakeover.CLEAN_SHUTDOWN);

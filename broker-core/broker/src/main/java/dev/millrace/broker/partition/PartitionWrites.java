@@ -60,7 +60,7 @@ public final class PartitionWrites {
     }
 
     /**
-     * Keeps a producer's second batch from overtaking a first one that was refused a moment ago. The log accepts any sequence number from an
+     * Keeps a producer's second batch from overtaking its refused first batch. The log accepts any sequence number from an
      * unknown producer, and would then reject the first batch for good.
      */
     private void requireFirstBatchFirst(Leadership.Leading leading, ByteBuffer batches) {

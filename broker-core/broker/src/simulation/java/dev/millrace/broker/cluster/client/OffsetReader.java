@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
-/** Reads stable offsets. None may be below one that was acknowledged or read before, or stem from an aborted transaction. */
+/** Reads stable offsets. None may be below an acknowledged or earlier read offset, or stem from an aborted transaction. */
 final class OffsetReader extends Client {
     private final Map<String, Long> floors = new TreeMap<>();
     private final Map<GroupOffset, TransactionOutcome> transactions = new HashMap<>();
@@ -63,7 +63,7 @@ final class OffsetReader extends Client {
 
     private void read(String group, Consumer<Boolean> onEnd) {
         long floor = floors.get(group);
-        // A deposed coordinator may answer from its old state, as in Apache Kafka. So only the latest one is asked.
+        // A deposed coordinator may answer from its old state, as in Apache Kafka. So the request goes to the latest one.
         int coordinator = history.log(Load.OFFSETS).latestElection().leader();
         caller.<OffsetFetchResponse>send(
                 coordinator,

@@ -2,7 +2,7 @@ package dev.millrace.broker.cluster.invariant;
 
 import java.util.function.Supplier;
 
-/** The promises of a cluster. A failure names the one that is broken. */
+/** The promises of a cluster. A failure names the broken promise. */
 public enum Invariant {
     ACKNOWLEDGED_IS_COMMITTED,
     COMMITTED_ONCE,

@@ -99,7 +99,7 @@ public final class VirtualListener {
                                 request.body().getErrorResponse(0, error).data())));
     }
 
-    /** Returns the frame without its size; null if its records are no longer readable. */
+    /** Returns the frame without its size; null if its records can't be read. */
     private static ByteBuffer encode(RequestHeader header, ApiMessage response) {
         ResponseFrame frame = ResponseCodec.encode(header, header.apiVersion(), response, HEAP, 0);
         ByteBuffer bytes = ByteBuffer.allocate(frame.sizeInBytes());
