@@ -41,12 +41,12 @@ record StatusView(WorkerStorage storage, WorkerGroup group, String workerId, Ins
         String name = request.connector();
         ConnectorStatus.Connector own = connector(name);
         if (request.covers(WorkId.of(name), own.state() == RunState.FAILED)) {
-            own = new ConnectorStatus.Connector(RunState.RESTARTING, own.workerId(), null, own.version());
+            own = new ConnectorStatus.Connector(RunState.RESTARTING, own.workerId(), own.trace(), own.version());
         }
         List<ConnectorStatus.Task> tasks = tasks(name).stream()
                 .map(task -> request.covers(new WorkId(name, task.id()), task.state() == RunState.FAILED)
                         ? new ConnectorStatus.Task(
-                                task.id(), RunState.RESTARTING, task.workerId(), null, task.version())
+                                task.id(), RunState.RESTARTING, task.workerId(), task.trace(), task.version())
                         : task)
                 .toList();
         return new ConnectorStatus(name, own, tasks, type);
