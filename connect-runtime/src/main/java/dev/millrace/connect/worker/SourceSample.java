@@ -28,6 +28,9 @@ final class SourceSample {
 
     private static final long STOP_MS = 2_000;
 
+    /** A pause of this length after the first records ends the sample. */
+    private static final Duration QUIET = Duration.ofSeconds(3);
+
     /** The CSV source moves and deletes empty or unreadable files without a commit. */
     private static final String CSV_SOURCE = "dev.millrace.connector.csv.CsvSourceConnector";
 
@@ -83,11 +86,13 @@ final class SourceSample {
             held.add(metrics);
             List<SourceTask> tasks = start(metrics, held);
             started = !tasks.isEmpty();
+            long lastRecordNs = 0;
             for (int i = 0; !done.isDone() && records.size() < count; i = (i + 1) % tasks.size()) {
                 List<SourceRecord> polled = tasks.get(i).poll();
                 if (polled != null && !polled.isEmpty()) {
                     records.addAll(polled);
-                } else if (tasks.size() == 1 && !records.isEmpty() && isCaughtUp(metrics)) {
+                    lastRecordNs = System.nanoTime();
+                } else if (!records.isEmpty() && System.nanoTime() - lastRecordNs > QUIET.toNanos()) {
                     break;
                 }
             }
@@ -97,13 +102,6 @@ final class SourceSample {
         } finally {
             TaskWithResources.closeAll(held);
         }
-    }
-
-    private static boolean isCaughtUp(Metrics metrics) {
-        return metrics.metrics().values().stream()
-                .anyMatch(metric -> metric.metricName().name().equals("caught-up")
-                        && metric.metricValue() instanceof Number value
-                        && value.intValue() != 0);
     }
 
     private List<SourceTask> start(Metrics metrics, List<AutoCloseable> held) throws InterruptedException {

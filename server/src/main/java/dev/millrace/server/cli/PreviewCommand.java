@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.pipeline.DeclaredConnector;
 import dev.millrace.connect.worker.DryRun;
+import dev.millrace.server.logging.Logs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ final class PreviewCommand extends ResultCommand {
             throw new UsageException("--records " + count + ": expected at most " + RECORDS_MAX);
         }
         Duration timeout = Duration.ofSeconds(invocation.number("timeout", 1).orElse(15));
+        Logs.hideClientRetries();
         DeclaredConnector connector = connector(invocation);
         invocation.progress("Reading up to " + count + " records of " + connector.name() + " for at most "
                 + timeout.toSeconds() + " s");
