@@ -2,12 +2,7 @@ package dev.millrace.connect.task;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -15,23 +10,20 @@ import org.apache.kafka.connect.sink.SinkRecord;
 /** Converts and transforms consumed records, and holds them until the connector accepts them. Task's thread only. */
 final class SinkBatch {
 
-    /** Per partition. A forgotten record only gets a second dead letter. */
-    private static final int GIVEN_UP_MAX = 1_000;
-
     private final SinkTaskSettings settings;
     private final Transformations<SinkRecord> transformations;
     private final Converters converters;
     private final TopicsInUse topicsInUse;
     private final List<ConsumedRecord> records = new ArrayList<>();
-
-    /** Timestamps by offset of records that a search must not read again. A recreated topic has other timestamps. */
-    private final Map<TopicPartition, NavigableMap<Long, Long>> givenUp = new HashMap<>();
+    private final DeadOffsets dead;
 
     SinkBatch(
             SinkTaskSettings settings,
             Transformations<SinkRecord> transformations,
             Converters converters,
-            TopicsInUse topicsInUse) {
+            TopicsInUse topicsInUse,
+            DeadOffsets dead) {
+        this.dead = dead;
         this.settings = settings;
         this.transformations = transformations;
         this.converters = converters;
@@ -43,23 +35,12 @@ final class SinkBatch {
         if (!replay) {
             topicsInUse.add(partition.topic());
         }
-        for (ConsumerRecord<byte[], byte[]> position : withoutGivenUp(partition, consumed)) {
+        for (ConsumerRecord<byte[], byte[]> position : dead.filter(partition, consumed)) {
             ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
             if (original != null) {
                 convert(original, position, replay);
             }
         }
-    }
-
-    private List<ConsumerRecord<byte[], byte[]>> withoutGivenUp(
-            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
-        NavigableMap<Long, Long> known = givenUp.get(partition);
-        if (known == null || known.lastKey() < consumed.get(0).offset()) {
-            return consumed;
-        }
-        return consumed.stream()
-                .filter(record -> !Objects.equals(known.get(record.offset()), record.timestamp()))
-                .toList();
     }
 
     private void convert(
@@ -81,14 +62,8 @@ final class SinkBatch {
     }
 
     void noteGivenUp(ConsumerRecord<byte[], byte[]> position) {
-        if (settings.recovery().search() == SinkRecovery.Search.NEVER) {
-            return;
-        }
-        NavigableMap<Long, Long> known = givenUp.computeIfAbsent(
-                new TopicPartition(position.topic(), position.partition()), partition -> new TreeMap<>());
-        known.put(position.offset(), position.timestamp());
-        if (known.size() > GIVEN_UP_MAX) {
-            known.pollFirstEntry();
+        if (settings.recovery().hasQueue()) {
+            dead.add(position);
         }
     }
 
@@ -104,6 +79,6 @@ final class SinkBatch {
 
     void revoked(Collection<TopicPartition> partitions) {
         records.removeIf(record -> partitions.contains(record.readFrom()));
-        givenUp.keySet().removeAll(partitions);
+        dead.remove(partitions);
     }
 }

@@ -14,6 +14,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ final class SinkOffsets {
 
     private final TaskId id;
     private final Consumer<byte[], byte[]> consumer;
+    private final DeadOffsets dead;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
@@ -39,7 +41,8 @@ final class SinkOffsets {
     private boolean committing;
     private volatile boolean abandoned;
 
-    SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer) {
+    SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer, DeadOffsets dead) {
+        this.dead = dead;
         this.id = id;
         this.consumer = consumer;
     }
@@ -53,6 +56,17 @@ final class SinkOffsets {
         committed.putAll(positions);
         safe.putAll(positions);
         positions.forEach((partition, position) -> delivered.put(partition, new OffsetAndMetadata(position)));
+    }
+
+    /** Reads the dead letters in the group's commits. Call it before the positions of new partitions are looked up. */
+    void restore(Collection<TopicPartition> partitions, @Nullable String replayTopic) {
+        Map<TopicPartition, OffsetAndMetadata> stored = consumer.committed(Set.copyOf(partitions));
+        for (TopicPartition partition : partitions) {
+            dead.restore(partition, stored.get(partition));
+            if (partition.topic().equals(replayTopic) && stored.get(partition) == null) {
+                consumer.seekToBeginning(Set.of(partition)); // auto.offset.reset must not skip a replay.
+            }
+        }
     }
 
     void remove(Collection<TopicPartition> partitions) {
@@ -207,7 +221,7 @@ final class SinkOffsets {
                         partition,
                         offset.offset());
             } else if (offset.offset() != committed.getOrDefault(partition, -1L)) {
-                committable.put(partition, offset);
+                committable.put(partition, dead.annotate(partition, offset));
             }
         });
         return committable;

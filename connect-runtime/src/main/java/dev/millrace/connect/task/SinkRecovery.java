@@ -19,7 +19,7 @@ public record SinkRecovery(
         Supplier<SinkTask> instances,
         @Nullable String replayTopic) {
 
-    /** A failed write fails the task. */
+    /** For a sink without a dead letter queue. */
     public static final SinkRecovery NONE = new SinkRecovery(
             Search.NEVER,
             true,
@@ -28,6 +28,10 @@ public record SinkRecovery(
                 throw new IllegalStateException("Only a search replaces a task");
             },
             null);
+
+    boolean hasQueue() {
+        return !equals(NONE);
+    }
 
     /** When a failed write starts a search for the bad record. */
     public enum Search {

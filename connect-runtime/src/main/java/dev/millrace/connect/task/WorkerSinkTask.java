@@ -3,11 +3,11 @@ package dev.millrace.connect.task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -72,7 +72,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.transformations = transformations;
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
-        this.offsets = new SinkOffsets(settings.id(), consumer);
+        DeadOffsets dead = new DeadOffsets();
+        this.offsets = new SinkOffsets(settings.id(), consumer, dead);
         this.lag = new SinkLag(consumer, settings.counters());
         this.context = new SinkContext(
                 settings.config(),
@@ -84,7 +85,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                         : null,
                 metrics);
         this.instance = new SinkInstance(settings, context);
-        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse);
+        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead);
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
     }
 
@@ -180,6 +181,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     }
 
     private void deliver() {
+        settings.errors().awaitReports(); // A connector that stores its own offsets commits them in put.
         long waitMs = 0;
         try {
             if (search.hasWork()) {
@@ -296,11 +298,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Long> positions = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            positions.put(partition, position(partition));
-        }
-        offsets.add(positions);
+        offsets.add(positions(partitions));
         pauses.assigned();
         if (!partitions.isEmpty()) {
             instance.task().open(partitions);
@@ -308,16 +306,15 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
     }
 
-    private long position(TopicPartition partition) {
+    private Map<TopicPartition, Long> positions(Collection<TopicPartition> partitions) {
         while (true) {
             try {
-                if (partition.topic().equals(settings.recovery().replayTopic())
-                        && consumer.committed(Set.of(partition)).get(partition) == null) {
-                    consumer.seekToBeginning(Set.of(partition)); // auto.offset.reset must not skip a replay.
+                if (settings.recovery().hasQueue()) {
+                    offsets.restore(partitions, settings.recovery().replayTopic());
                 }
-                return consumer.position(partition);
+                return partitions.stream().collect(Collectors.toMap(partition -> partition, consumer::position));
             } catch (TimeoutException e) {
-                LOG.warn("The group's offset is not known yet: task={} partition={}", settings.id(), partition);
+                LOG.warn("The group's offsets are not known yet: task={} partitions={}", settings.id(), partitions);
             }
         }
     }

@@ -232,6 +232,19 @@ class BadRecordSearchTest {
     }
 
     @Test
+    void leaves_a_last_record_to_its_replay_when_the_connector_reads_it_again_after_the_fix() {
+        start(Kind.STORES_OFFSETS, 8L, 9L);
+        consumeUpTo(10);
+        bad.clear();
+        task.onPartitionsRevoked(List.of(NUMBERS));
+        task.onPartitionsAssigned(List.of(NUMBERS));
+        consumeUpTo(12);
+
+        assertThat(letters).containsExactly(8L, 9L);
+        assertThat(written).isEqualTo(allButLetters(12));
+    }
+
+    @Test
     void repeats_no_write_with_one_record_per_poll() {
         recordsPerPoll = 1;
         start(Kind.ONE_BY_ONE, 7L);

@@ -40,6 +40,7 @@ class WorkerSinkTaskTest {
     private final List<FailedRecord> reported = new ArrayList<>();
     private final List<Transformations.Link<SinkRecord>> links = new ArrayList<>();
     private final TreeSet<String> topicsInUse = new TreeSet<>();
+    private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
     private boolean tolerant;
     private WorkerSinkTask workerTask;
     private long nextOffset;
@@ -51,7 +52,7 @@ class WorkerSinkTaskTest {
                 new ErrorPolicy(tolerant ? 60_000 : 0, 60_000, tolerant, false, false),
                 List.of(failed -> {
                     reported.add(failed);
-                    return CompletableFuture.completedFuture(null);
+                    return report;
                 }),
                 clock,
                 counters);
@@ -126,6 +127,18 @@ class WorkerSinkTaskTest {
             stepAfter(500);
 
             assertThat(counters.lag()).isEqualTo(8);
+        }
+
+        @Test
+        void puts_no_record_behind_an_unacknowledged_dead_letter() {
+            tolerant = true;
+            report = CompletableFuture.failedFuture(new ConnectException("queue is full"));
+            build();
+            start();
+            arrive("{", "2");
+
+            assertThatThrownBy(() -> step()).hasMessageContaining("queue is full");
+            assertThat(task.values).isEmpty();
         }
 
         @Test
