@@ -3,10 +3,12 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.RestartPolicy;
+import dev.millrace.connect.plugin.PluginNotFoundException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +31,16 @@ record Launcher(WorkerConfig config, ConnectorThread.Host host, TaskThread.Parts
                 config.taskShutdownTimeoutMs(),
                 restarts,
                 ThreadLocalRandom.current().nextDouble());
-        thread.start();
+        thread.start(() -> version(thread.plan()));
         return run;
+    }
+
+    private @Nullable String version(ConnectorPlan connector) {
+        try {
+            return host.plugin(connector.config()).version();
+        } catch (PluginNotFoundException e) {
+            return null; // The start reports it.
+        }
     }
 
     private RestartPolicy policy(ConnectorPlan connector) {

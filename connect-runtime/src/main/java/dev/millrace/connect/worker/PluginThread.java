@@ -6,6 +6,7 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.RunState;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ abstract class PluginThread {
     private volatile long busySinceMs;
     private volatile RunState state = RunState.UNASSIGNED;
     private volatile @Nullable Throwable failure;
+    private volatile @Nullable String version;
 
     /** @param onChange called after a change of state and at the thread's end; must not block */
     PluginThread(Work work, ConnectorPlan plan, InstantSource clock, Runnable onChange) {
@@ -41,16 +43,19 @@ abstract class PluginThread {
     /** Runs the plugin until it has to stop. */
     abstract void runPlugin() throws InterruptedException;
 
-    final void start() {
+    /** @param askVersion runs on the new thread, because it creates an instance of the plugin */
+    final void start(Supplier<@Nullable String> askVersion) {
         WorkId id = work.id();
         Thread thread = new Thread(
-                this::run, id.namesTask() ? "task-thread-" + id.taskId() : "connector-thread-" + id.connector());
+                () -> run(askVersion),
+                id.namesTask() ? "task-thread-" + id.taskId() : "connector-thread-" + id.connector());
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run() {
+    private void run(Supplier<@Nullable String> askVersion) {
         try {
+            version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
             fail(e);
@@ -121,6 +126,10 @@ abstract class PluginThread {
 
     final @Nullable Throwable failure() {
         return failure;
+    }
+
+    final @Nullable String version() {
+        return version;
     }
 
     final long busySinceMs() {

@@ -2,7 +2,6 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.group.GroupMember;
@@ -97,7 +96,7 @@ final class RunningWorker implements AutoCloseable {
                 ? new GroupMember(
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
                 : new SoleWorker(config.workerId());
-        this.publisher = new StatusPublisher(config, storage, group, secrets::hide, this::connectorVersion, clock);
+        this.publisher = new StatusPublisher(config, storage, group, secrets::hide, clock);
         this.statuses = new StatusView(storage, group, config.workerId(), clock);
         var host = new ConnectorHost(plugins, secrets, leases, storage, sources, metrics);
         this.reconciler =
@@ -200,14 +199,6 @@ final class RunningWorker implements AutoCloseable {
 
     OffsetRequests offsetRequests() {
         return offsetRequests;
-    }
-
-    private @Nullable String connectorVersion(Map<String, String> connectorConfig) {
-        try {
-            return plugins.connector(connectorConfig).version();
-        } catch (PluginNotFoundException e) {
-            return null;
-        }
     }
 
     Plugin plugin(Map<String, String> connectorConfig) {

@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ final class StatusPublisher implements StatusListener, AutoCloseable {
     private final WorkerStorage storage;
     private final WorkerGroup group;
     private final UnaryOperator<String> hideSecrets;
-    private final Function<Map<String, String>, @Nullable String> version;
+
     private final InstantSource clock;
     private final Map<WorkId, Published> published = new HashMap<>();
     private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
@@ -57,19 +56,17 @@ final class StatusPublisher implements StatusListener, AutoCloseable {
         }
     }
 
-    /** @param version returns the plugin's version for a connector config; null if unknown */
     StatusPublisher(
             WorkerConfig config,
             WorkerStorage storage,
             WorkerGroup group,
             UnaryOperator<String> hideSecrets,
-            Function<Map<String, String>, @Nullable String> version,
             InstantSource clock) {
         this.config = config;
         this.storage = storage;
         this.group = group;
         this.hideSecrets = hideSecrets;
-        this.version = version;
+
         this.clock = clock;
         this.thread.setDaemon(true);
     }
@@ -146,7 +143,7 @@ final class StatusPublisher implements StatusListener, AutoCloseable {
                 state,
                 config.workerId(),
                 trace(run.thread().failure()),
-                version.apply(run.thread().plan().config()));
+                run.thread().version());
         Activity activity = last.tracker.of(run, nowMs);
         // During an outage of the brokers, only changes of state are queued.
         boolean settled = last.write.isDone() && nowMs - last.writtenAtMs >= INTERVAL_MS;

@@ -55,7 +55,7 @@ class TaskThreadTest {
     @Test
     void lets_an_abandoned_task_finish_what_it_writes() throws InterruptedException {
         TaskThread thread = thread();
-        thread.start();
+        thread.start(() -> null);
         writing.await();
         thread.stop();
         thread.abandon();
@@ -69,7 +69,7 @@ class TaskThreadTest {
     void frees_the_clients_of_an_abandoned_task_while_it_is_still_busy() throws InterruptedException {
         TaskThread thread = thread();
         thread.onAbandon(written::countDown);
-        thread.start();
+        thread.start(() -> null);
         writing.await();
         thread.stop();
         thread.abandon();
