@@ -1,7 +1,6 @@
 package dev.millrace.connector.elasticsearch.document;
 
 import dev.millrace.connector.elasticsearch.document.Document.Action;
-import jakarta.ws.rs.DELETE;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
