@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker;
 
-import jakarta.ws.rs.PUT;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
