@@ -42,6 +42,9 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
             InvalidTopicException.class,
             TopicAuthorizationException.class);
 
+    /** The producer's buffer bounds only bytes. Filled with small records, it keeps some 200 MB of their objects alive. */
+    static final int UNACKNOWLEDGED_MAX = 10_000;
+
     private final TaskId id;
     private final Producer<byte[], byte[]> producer;
     private final OffsetWriter offsets;
@@ -181,6 +184,10 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     public void batchEnded(long nowMs) {
         sendLateLetters();
         submitted.drain();
+        if (submitted.underWay() >= UNACKNOWLEDGED_MAX) {
+            producer.flush();
+            submitted.drain();
+        }
     }
 
     @Override

@@ -104,6 +104,11 @@ final class SubmittedRecords {
         offsets.byPartition().forEach(committable::putIfAbsent);
     }
 
+    /** Returns the number of records that the last {@link #drain} has not passed. */
+    synchronized long underWay() {
+        return submitted - drained;
+    }
+
     /** Returns the number of submitted records that are not committed. */
     synchronized long uncommitted() {
         return submitted - committed;

@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +75,16 @@ class AtLeastOnceDeliveryTest {
         assertThat(harness.counters.in()).isEqualTo(2);
         assertThat(harness.counters.out()).isZero();
         assertThat(harness.counters.uncommitted()).isEqualTo(2);
+    }
+
+    @Test
+    void waits_for_the_broker_when_many_records_are_unacknowledged() {
+        harness.task.returns(IntStream.range(0, AtLeastOnceDelivery.UNACKNOWLEDGED_MAX)
+                .mapToObj(ScriptedSource::record)
+                .toArray(SourceRecord[]::new));
+        step();
+
+        assertThat(harness.counters.out()).isEqualTo(AtLeastOnceDelivery.UNACKNOWLEDGED_MAX);
     }
 
     @Test
