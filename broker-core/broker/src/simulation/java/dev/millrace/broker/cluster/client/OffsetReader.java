@@ -63,7 +63,7 @@ final class OffsetReader extends Client {
 
     private void read(String group, Consumer<Boolean> onEnd) {
         long floor = floors.get(group);
-        // A deposed coordinator may answer from its old state, as in Apache Kafka. So the request goes to the latest one.
+        // A deposed coordinator may answer from its old state, as in Apache Kafka. So ask the latest one.
         int coordinator = history.log(Load.OFFSETS).latestElection().leader();
         caller.<OffsetFetchResponse>send(
                 coordinator,
