@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param buffers whether the connector may hold records after {@code put} has returned
  * @param consecutiveMax the most dead letters from failed writes without a written record between them
- * @param instances creates a task in place of one that has thrown
+ * @param instances creates a task in place of a failed instance
  * @param replayTopic the subscribed topic with replayed dead letters, or null
  */
 public record SinkRecovery(
