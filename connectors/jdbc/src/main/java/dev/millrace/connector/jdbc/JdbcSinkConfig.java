@@ -159,6 +159,11 @@ final class JdbcSinkConfig {
         }
     }
 
+    /** Returns 0 for no limit. */
+    int idleTimeoutMs() {
+        return exactlyOnce() ? settings.getInt(Settings.IDLE_TIMEOUT_MS) : 0;
+    }
+
     private boolean deletes() {
         return settings.getBoolean(Settings.DELETE_ENABLED);
     }

@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connector.jdbc.database.Database;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +51,7 @@ public final class JdbcSinkTask extends SinkTask {
     @Override
     public void start(Map<String, String> settings) {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
-        Database database = Database.connect(config.connection());
+        Database database = Database.connect(config.connection(), config.idleTimeoutMs());
         try {
             SinkOffsets offsets = config.exactlyOnce() ? new SinkOffsets(database, config) : null;
             if (offsets != null) {
@@ -122,10 +124,10 @@ public final class JdbcSinkTask extends SinkTask {
             throw database.failed("given up after " + retries + " retries (max.retries): ", failure);
         }
         // The database knows whether a commit succeeded before the connection broke.
-        reload(task, records);
+        boolean unlocked = reload(task, records) && endIdleTransactions(task);
         String reason = database.explain(failure);
         LOG.warn("tries again: failures={} error={}", failures, reason);
-        context.timeout(task.config().retryBackoffMs());
+        context.timeout(unlocked ? 1 : task.config().retryBackoffMs());
         throw new RetriableException(reason, database.shown(failure));
     }
 
@@ -153,15 +155,33 @@ public final class JdbcSinkTask extends SinkTask {
         }
     }
 
-    private static void reload(Running task, Collection<SinkRecord> records) {
+    /** Returns whether the database has answered with offsets. */
+    private static boolean reload(Running task, Collection<SinkRecord> records) {
         if (task.offsets() == null) {
-            return;
+            return false;
         }
         try {
             records.stream().map(Progress::partition).distinct().forEach(task.progress()::reload);
+            return true;
         } catch (JdbiException e) {
             // There is still no connection. The next batch finds the stale offset when it tries to move it.
             LOG.debug("offsets not reloaded", e);
+            return false;
+        }
+    }
+
+    private static boolean endIdleTransactions(Running task) {
+        try {
+            boolean ended = requireNonNull(task.offsets()).endIdleTransactions();
+            if (ended) {
+                LOG.warn(
+                        "an idle transaction has locked the offsets, and is rolled back: connector={}",
+                        task.config().connector());
+            }
+            return ended;
+        } catch (JdbiException e) {
+            LOG.warn("idle transactions not checked: error={}", task.database().explain(e));
+            return false;
         }
     }
 

@@ -30,6 +30,7 @@ final class Settings {
     static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
     static final String EXACTLY_ONCE = "exactly.once";
     static final String OFFSETS_TABLE = "exactly.once.table";
+    static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
 
     static final ConfigDef DEFINITION = ConnectionConfig.define(new ConfigDef())
             .define(
@@ -176,7 +177,15 @@ final class Settings {
                     new ConfigDef.NonEmptyString(),
                     ConfigDef.Importance.LOW,
                     "The table of the offsets of exactly.once. A row holds connector, topic, partition, the next offset"
-                            + " and the timestamp of the record before it.");
+                            + " and the timestamp of the record before it.")
+            .define(
+                    IDLE_TIMEOUT_MS,
+                    ConfigDef.Type.INT,
+                    8_000,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "The time after which a transaction that waits for its worker is rolled back, so that the locks of a lost"
+                            + " worker don't block its successor; 0 for no limit.");
 
     private Settings() {}
 }

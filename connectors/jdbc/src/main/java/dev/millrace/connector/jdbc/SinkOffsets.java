@@ -174,6 +174,14 @@ final class SinkOffsets {
         }
     }
 
+    /** Rolls back the transactions of lost workers, which lock their marks. Returns whether there was one. */
+    boolean endIdleTransactions() {
+        int timeoutMs = config.idleTimeoutMs();
+        return timeoutMs > 0
+                && database.<Boolean>call(
+                        handle -> dialect.endIdleTransactions(handle.getConnection(), table, timeoutMs));
+    }
+
     /** Sets offsets on request; null removes the partition's. */
     void alter(Map<TopicPartition, @Nullable Long> offsets) {
         database.transaction(handle -> offsets.forEach((partition, offset) -> {

@@ -32,10 +32,10 @@ public final class Database implements AutoCloseable {
     private final KeptConnection connection;
     private final Jdbi jdbi;
 
-    private Database(ConnectionConfig config) {
+    private Database(ConnectionConfig config, int idleTimeoutMs) {
         this.config = config;
         this.thread = new DatabaseThread(Thread.currentThread().getName() + "-database");
-        this.connection = new KeptConnection(config);
+        this.connection = new KeptConnection(config, idleTimeoutMs);
         this.jdbi = Jdbi.create(connection);
         jdbi.getConfig(SqlStatements.class).setSqlParser(new PositionalSql());
     }
@@ -46,7 +46,12 @@ public final class Database implements AutoCloseable {
      * @throws ConnectException in one line, when that is not possible with these settings
      */
     public static Database connect(ConnectionConfig config) {
-        Database database = new Database(config);
+        return connect(config, 0);
+    }
+
+    /** Connects with a limit for idle transactions, where the server has one; 0 for none. */
+    public static Database connect(ConnectionConfig config, int idleTimeoutMs) {
+        Database database = new Database(config, idleTimeoutMs);
         boolean connected = false;
         try {
             database.connect();

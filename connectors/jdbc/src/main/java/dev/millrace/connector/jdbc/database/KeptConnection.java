@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.ServiceLoader;
@@ -24,10 +25,16 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
     private static final int VALID_TIMEOUT_S = 4;
 
     private final ConnectionConfig config;
+    private final List<String> setUp;
     private @Nullable Connection connection;
 
-    KeptConnection(ConnectionConfig config) {
+    /** @param idleTimeoutMs the limit of an idle transaction; 0 for none */
+    KeptConnection(ConnectionConfig config, int idleTimeoutMs) {
         this.config = config;
+        this.setUp = new ArrayList<>(config.dialect().setUp(config.zone()));
+        if (idleTimeoutMs > 0) {
+            setUp.addAll(config.dialect().limitIdleTransactions(idleTimeoutMs));
+        }
     }
 
     @Override
@@ -88,7 +95,7 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
                             + config.dialect().shown(config.url()));
         }
         try (Statement statement = opened.createStatement()) {
-            for (String sql : config.dialect().setUp(config.zone())) {
+            for (String sql : setUp) {
                 statement.execute(sql);
             }
         } catch (SQLException e) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -67,6 +68,20 @@ public interface Dialect {
     /** Returns statements that set up a new connection where neither URL nor properties can. */
     default List<String> setUp(ZoneId zone) {
         return List.of();
+    }
+
+    /** Returns statements that let the server end this session when it stays idle in a transaction. */
+    default List<String> limitIdleTransactions(int timeoutMs) {
+        return List.of();
+    }
+
+    /**
+     * Ends the sessions that have written to a table and stay idle in their transaction, where the server has no such limit.
+     *
+     * @return whether there was one
+     */
+    default boolean endIdleTransactions(Connection connection, TableName table, int timeoutMs) throws SQLException {
+        return false;
     }
 
     /** Returns the URL without the part that may contain a password. */

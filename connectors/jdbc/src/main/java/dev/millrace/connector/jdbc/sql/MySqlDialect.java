@@ -110,6 +110,14 @@ public final class MySqlDialect implements Dialect {
                         + " CONCAT(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
     }
 
+    /** Only MariaDB 10.3 and later read the comment. MySQL has no such limit, and refuses an empty statement. */
+    @Override
+    public List<String> limitIdleTransactions(int timeoutMs) {
+        long seconds = (timeoutMs + 999L) / 1_000;
+        return List.of(
+                "SET SESSION wait_timeout = @@wait_timeout /*M!100300 , idle_transaction_timeout = " + seconds + " */");
+    }
+
     @Override
     public String shown(String url) {
         return Printable.line(UrlSettings.of(url, true).database());

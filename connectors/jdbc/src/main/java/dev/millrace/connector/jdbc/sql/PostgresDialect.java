@@ -89,6 +89,13 @@ public final class PostgresDialect implements Dialect {
                         + "', false) WHERE current_setting('lock_timeout') = '0'");
     }
 
+    /** A limit of the server, the role or the URL stays. */
+    @Override
+    public List<String> limitIdleTransactions(int timeoutMs) {
+        return List.of("SELECT set_config('idle_in_transaction_session_timeout', '" + timeoutMs + "', false)"
+                + " WHERE current_setting('idle_in_transaction_session_timeout', true) = '0'");
+    }
+
     @Override
     public String shown(String url) {
         return Printable.line(UrlSettings.of(url, true).database());
