@@ -39,6 +39,7 @@ final class SinkOffsets {
     private final Map<TopicPartition, Long> safe = new HashMap<>();
 
     private boolean committing;
+    private boolean failing;
     private volatile boolean abandoned;
 
     SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer, DeadOffsets dead) {
@@ -182,9 +183,10 @@ final class SinkOffsets {
             committing = false;
             if (error == null) {
                 done.forEach(this::noteCommitted);
-            } else {
+            } else if (!failing) {
                 LOG.warn("Offsets not committed, will be tried again: task={} error={}", id, error.toString());
             }
+            failing = error != null;
         });
     }
 

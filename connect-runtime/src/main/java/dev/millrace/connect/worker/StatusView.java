@@ -86,7 +86,7 @@ record StatusView(WorkerStorage storage, WorkerGroup group, String workerId, Ins
                 state,
                 owner,
                 progressMs == null ? null : Math.max(0, clock.millis() - progressMs),
-                activity);
+                activity.at(clock.millis()));
     }
 
     private ConnectorStatus.Connector connector(String name) {
@@ -114,6 +114,6 @@ record StatusView(WorkerStorage storage, WorkerGroup group, String workerId, Ins
 
     private boolean isOrphaned(StatusStore.Status status) {
         Set<String> workers = group.workers();
-        return !workers.isEmpty() && !workers.contains(status.workerId());
+        return workers.isEmpty() ? group.isCutOff() : !workers.contains(status.workerId());
     }
 }

@@ -23,6 +23,18 @@ public record Activity(
         List<Failure> failures) {
     public static final Activity NONE = new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of());
 
+    private static final long RATE_AGE_MS_MAX = 10_000;
+
+    /** Returns the activity as of a later time. A worker that is dead or without brokers can't withdraw its last rate. */
+    public Activity at(long nowMs) {
+        Long progressMs = flow.lastProgressAt();
+        if (progressMs == null || nowMs - progressMs <= RATE_AGE_MS_MAX) {
+            return this;
+        }
+        var still = new Flow(flow.records(), 0, flow.failedRecords(), flow.lag(), progressMs, flow.lastError());
+        return new Activity(state, configOffset, still, restarts, nextRestartAt, blockedSince, failures);
+    }
+
     /**
      * The records since the task's last start.
      *

@@ -168,8 +168,7 @@ public final class GroupMember implements WorkerGroup {
             heartbeats = answered;
             contactMs = clock.millis();
         } else if (error == null && clock.millis() - contactMs > silenceMsMax) {
-            lose("Group " + groupId
-                    + " does not answer, so this worker runs no tasks: check the brokers and the network");
+            lose(silence());
         }
     }
 
@@ -201,6 +200,15 @@ public final class GroupMember implements WorkerGroup {
     @Override
     public Set<String> workers() {
         return membership.workers();
+    }
+
+    @Override
+    public boolean isCutOff() {
+        return silence().equals(error);
+    }
+
+    private String silence() {
+        return "Group " + groupId + " does not answer, so this worker runs no tasks: check the brokers and the network";
     }
 
     @Override

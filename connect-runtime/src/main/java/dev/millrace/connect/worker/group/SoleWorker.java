@@ -21,6 +21,11 @@ public record SoleWorker(String workerId) implements WorkerGroup {
     }
 
     @Override
+    public boolean isCutOff() {
+        return false;
+    }
+
+    @Override
     public int generation() {
         return 1;
     }

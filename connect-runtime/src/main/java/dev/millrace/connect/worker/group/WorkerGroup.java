@@ -18,6 +18,9 @@ public interface WorkerGroup extends AutoCloseable {
 
     int generation();
 
+    /** Returns whether this worker has lost its group because the brokers don't answer. The known states are then out of date. */
+    boolean isCutOff();
+
     /** Returns the reason why this worker can't be a member, or null. */
     @Nullable
     String error();
