@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,25 @@ final class ConsumedRecord extends SinkRecord {
     private final ConsumerRecord<byte[], byte[]> consumed;
     private final ConsumerRecord<byte[], byte[]> position;
 
-    ConsumedRecord(ConsumerRecord<byte[], byte[]> consumed, SinkRecord record) {
-        this(consumed, consumed, record);
+    ConsumedRecord(
+            ConsumerRecord<byte[], byte[]> consumed,
+            SchemaAndValue key,
+            SchemaAndValue value,
+            @Nullable Long timestamp,
+            Iterable<Header> headers) {
+        super(
+                consumed.topic(),
+                consumed.partition(),
+                key.schema(),
+                key.value(),
+                value.schema(),
+                value.value(),
+                consumed.offset(),
+                timestamp,
+                consumed.timestampType(),
+                headers);
+        this.consumed = consumed;
+        this.position = consumed;
     }
 
     /**

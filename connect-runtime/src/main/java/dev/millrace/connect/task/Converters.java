@@ -87,19 +87,7 @@ public final class Converters {
 
     private static SinkRecord sinkRecord(
             ConsumerRecord<byte[], byte[]> record, SchemaAndValue key, SchemaAndValue value, ConnectHeaders converted) {
-        return new ConsumedRecord(
-                record,
-                new SinkRecord(
-                        record.topic(),
-                        record.partition(),
-                        key.schema(),
-                        key.value(),
-                        value.schema(),
-                        value.value(),
-                        record.offset(),
-                        timestamp(record.timestamp()),
-                        record.timestampType(),
-                        converted));
+        return new ConsumedRecord(record, key, value, timestamp(record.timestamp()), converted);
     }
 
     /** Returns the consumed record of a sink record, or an equivalent one for a record that the connector created. */
