@@ -3,6 +3,7 @@ package dev.millrace.connect;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -49,7 +50,9 @@ class ArchitectureTest {
             .layer("rest")
             .definedBy("dev.millrace.connect.rest..")
             .layer("worker")
-            .definedBy("dev.millrace.connect.worker")
+            .definedBy(
+                    "dev.millrace.connect.worker",
+                    "dev.millrace.connect.worker.[deadletter|deployment|preview|supervision|client|definition]")
             .layer("storage")
             .definedBy("dev.millrace.connect.worker.storage..")
             .layer("answer")
@@ -94,6 +97,10 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("rest", "worker", "pipeline")
             .whereLayer("builtin")
             .mayNotBeAccessedByAnyLayer();
+
+    @ArchTest
+    static final ArchRule packages_form_no_cycle =
+            slices().matching("dev.millrace.connect.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule the_runtime_knows_brokers_by_the_wire_alone = noClasses()

@@ -1,8 +1,8 @@
 package dev.millrace.connect.rest;
 
-import dev.millrace.connect.worker.DeadLetterRequests;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.DeadLetter;
+import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;

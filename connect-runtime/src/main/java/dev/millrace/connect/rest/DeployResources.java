@@ -1,7 +1,7 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.Deployments;
+import dev.millrace.connect.worker.deployment.Deployments;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.DeadLetterRequests;
+import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import java.util.List;
 
 /** The routes that show and replay records. */

@@ -1,8 +1,13 @@
 package dev.millrace.connect.worker;
 
+import static dev.millrace.connect.worker.definition.ConnectorDefinition.ADMIN_OVERRIDE;
+import static dev.millrace.connect.worker.definition.ConnectorDefinition.CONSUMER_OVERRIDE;
+import static dev.millrace.connect.worker.definition.ConnectorDefinition.PRODUCER_OVERRIDE;
+
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.client.ClientFactory;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -13,21 +18,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigRequest;
@@ -38,11 +38,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * Creates the Kafka clients of a worker and its tasks from the worker's settings and the connectors' overrides.
  * Thread-safe.
  */
-final class Clients {
-
-    static final String PRODUCER_OVERRIDE = "producer.override.";
-    static final String CONSUMER_OVERRIDE = "consumer.override.";
-    static final String ADMIN_OVERRIDE = "admin.override.";
+public final class Clients {
 
     /** The batch size of producers in bytes. Large enough that a task at full speed does not wait for round trips. */
     private static final int BATCH_BYTES = 128 * 1024;
@@ -64,7 +60,7 @@ final class Clients {
     }
 
     /** A connector, with the settings for its clients. */
-    record Owner(
+    public record Owner(
             TaskId task, ConnectorType type, Class<? extends Connector> connectorClass, Map<String, String> config) {}
 
     Consumer<byte[], byte[]> storageConsumer() {
@@ -78,11 +74,11 @@ final class Clients {
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        return here(() -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return ClientFactory.consumer(settings);
     }
 
     Producer<byte[], byte[]> storageProducer() {
-        return producer(storageProducerSettings());
+        return ClientFactory.producer(storageProducerSettings());
     }
 
     Map<String, Object> storageProducerSettings() {
@@ -92,8 +88,7 @@ final class Clients {
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         // The topics are compacted: the order matters, duplicates don't. Without a producer id the producer has no
-        // state
-        // that could make it fail for good.
+        // state that could make it fail for good.
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
         settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         return settings;
@@ -105,7 +100,7 @@ final class Clients {
         settings.put(ProducerConfig.CLIENT_ID_CONFIG, config.groupId() + "-configs");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "connect-cluster-" + config.groupId());
-        return producer(settings);
+        return ClientFactory.producer(settings);
     }
 
     /** Returns the settings of the worker as a static member, so that its restart does not wait for the old session. */
@@ -127,10 +122,10 @@ final class Clients {
     }
 
     /** Creates an admin client for the cluster that a source writes to. */
-    Admin targetAdmin(Owner owner) {
+    public Admin targetAdmin(Owner owner) {
         Map<String, Object> settings = towardsTarget(config.adminSettings(), owner);
         settings.putAll(overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
-        return here(() -> Admin.create(settings));
+        return ClientFactory.admin(settings);
     }
 
     /** Creates the consumer of a source's own offset topic. */
@@ -147,11 +142,11 @@ final class Clients {
                         ProducerConfig.CLIENT_ID_CONFIG,
                         ProducerConfig.TRANSACTIONAL_ID_CONFIG,
                         ProducerConfig.PARTITIONER_CLASS_CONFIG));
-        return producer(settings);
+        return ClientFactory.producer(settings);
     }
 
     /** Adds the connection of the source's producer, if that leads to another cluster. */
-    Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
+    public Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
         if (writesElsewhere(owner)) {
             sourceProducerSettings(owner).forEach((name, value) -> {
                 if (name.matches("(bootstrap|security|ssl|sasl)\\..*")) {
@@ -165,7 +160,7 @@ final class Clients {
     Admin admin() {
         Map<String, Object> settings = config.adminSettings();
         settings.put(AdminClientConfig.CLIENT_ID_CONFIG, config.groupId() + "-admin");
-        return here(() -> Admin.create(settings));
+        return ClientFactory.admin(settings);
     }
 
     /** Creates an admin client for a connector that overrides the worker's connection. */
@@ -173,7 +168,7 @@ final class Clients {
         Map<String, Object> settings = config.adminSettings();
         settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "connector-adminclient-" + owner.task());
         settings.putAll(overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
-        return here(() -> Admin.create(settings));
+        return ClientFactory.admin(settings);
     }
 
     static boolean overridesAdmin(Map<String, String> config) {
@@ -197,20 +192,16 @@ final class Clients {
     }
 
     Producer<byte[], byte[]> deadLetterProducer(Owner owner) {
-        return producer(deadLetterProducerSettings(owner));
+        return ClientFactory.producer(deadLetterProducerSettings(owner));
     }
 
-    Map<String, Object> deadLetterProducerSettings(Owner owner) {
+    public Map<String, Object> deadLetterProducerSettings(Owner owner) {
         return producerSettings(owner, "connector-dlq-producer-" + owner.task(), Map.of());
     }
 
     /** Returns the id that Kafka Connect uses, so that workers of either kind fence each other's tasks. */
     static String transactionalId(String groupId, TaskId task) {
         return groupId + "-" + task;
-    }
-
-    static Producer<byte[], byte[]> producer(Map<String, Object> settings) {
-        return here(() -> new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
     private Map<String, Object> producerSettings(Owner owner, String clientId, Map<String, Object> standard) {
@@ -234,15 +225,15 @@ final class Clients {
         String instance = instanceId(owner.task());
         if (instance.equals(settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG))) {
             if (instances.add(instance)) {
-                return here(() -> StaticConsumer.open(settings, () -> instances.remove(instance)));
+                return ClientFactory.staticConsumer(settings, () -> instances.remove(instance));
             }
             // An abandoned task may still write. It keeps its partitions while it is a member.
             settings.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         }
-        return here(() -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return ClientFactory.consumer(settings);
     }
 
-    Map<String, Object> sinkConsumerSettings(Owner owner) {
+    public Map<String, Object> sinkConsumerSettings(Owner owner) {
         Map<String, Object> settings = new HashMap<>();
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, sinkGroup(owner.task().connector(), owner.config()));
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
@@ -289,7 +280,7 @@ final class Clients {
         }
     }
 
-    static String sinkGroup(String connector, Map<String, String> config) {
+    public static String sinkGroup(String connector, Map<String, String> config) {
         return config.getOrDefault(CONSUMER_OVERRIDE + ConsumerConfig.GROUP_ID_CONFIG, "connect-" + connector);
     }
 
@@ -321,15 +312,5 @@ final class Clients {
                 owner.connectorClass(),
                 parsed,
                 client));
-    }
-
-    /**
-     * Creates a client with the worker's class loader. Clients find their own plugins through the thread's class loader,
-     * which is the connector's when a task creates them.
-     */
-    static <T> T here(Supplier<T> make) {
-        try (ContextClassLoader ignored = ContextClassLoader.use(Clients.class.getClassLoader())) {
-            return make.get();
-        }
     }
 }

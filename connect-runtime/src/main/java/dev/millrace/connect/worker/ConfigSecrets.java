@@ -5,6 +5,7 @@ import static dev.millrace.connect.secret.LiteralSecrets.HIDDEN;
 import dev.millrace.connect.secret.CopiedSecrets;
 import dev.millrace.connect.secret.EncryptedValues;
 import dev.millrace.connect.secret.LiteralSecrets;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +72,11 @@ public final class ConfigSecrets {
     }
 
     /** Returns a stored config as its user wrote it, with readable secrets. */
-    Map<String, String> revealed(Map<String, String> stored) {
+    public Map<String, String> revealed(Map<String, String> stored) {
         return encrypted.decrypt(stored);
     }
 
-    Map<String, String> masked(Map<String, String> config) {
+    public Map<String, String> masked(Map<String, String> config) {
         return EncryptedValues.mask(literalsOrAll(config).mask(config));
     }
 

@@ -8,8 +8,13 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
-import dev.millrace.connect.worker.answer.ConfigValidation.Value;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.OwnSettings;
+import dev.millrace.connect.worker.definition.PluginDefinition;
+import dev.millrace.connect.worker.definition.SettingAnswers;
+import dev.millrace.connect.worker.definition.UnknownSettings;
+import dev.millrace.connect.worker.definition.ValidationSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -119,7 +124,17 @@ final class ConfigValidator {
         Map<String, String> config = new LinkedHashMap<>(withNulls);
         config.values().removeIf(Objects::isNull);
         Connector connector = plugin.newInstance(Connector.class);
-        ConfigDef common = ConnectorDefinition.of(plugin, plugins, worker, config);
+        ConfigDef common = ConnectorDefinition.of(
+                plugin,
+                plugins,
+                Map.of(
+                        "key",
+                        worker.keyConverter(),
+                        "value",
+                        worker.valueConverter(),
+                        "header",
+                        worker.headerConverter()),
+                config);
         ConfigDef own = connector.config();
         if (own == null) {
             throw RequestRefusedException.badRequest(
@@ -152,7 +167,7 @@ final class ConfigValidator {
         });
         Set<String> groups = new LinkedHashSet<>(common.groups());
         groups.addAll(own.groups());
-        List<Setting> settings = settings(keys, values);
+        List<Setting> settings = SettingAnswers.settings(keys, values);
         List<Setting> converters = new ArrayList<>(converterSettings("key", PluginType.CONVERTER, config));
         converters.addAll(converterSettings("value", PluginType.CONVERTER, config));
         converters.addAll(converterSettings("header", PluginType.HEADER_CONVERTER, config));
@@ -166,48 +181,21 @@ final class ConfigValidator {
         Set<String> known =
                 settings.stream().map(setting -> setting.value().name()).collect(Collectors.toSet());
         known.addAll(OwnSettings.names());
-        ProducerConfig.configNames().forEach(name -> known.add(Clients.PRODUCER_OVERRIDE + name));
-        ConsumerConfig.configNames().forEach(name -> known.add(Clients.CONSUMER_OVERRIDE + name));
-        AdminClientConfig.configNames().forEach(name -> known.add(Clients.ADMIN_OVERRIDE + name));
+        ProducerConfig.configNames().forEach(name -> known.add(ConnectorDefinition.PRODUCER_OVERRIDE + name));
+        ConsumerConfig.configNames().forEach(name -> known.add(ConnectorDefinition.CONSUMER_OVERRIDE + name));
+        AdminClientConfig.configNames().forEach(name -> known.add(ConnectorDefinition.ADMIN_OVERRIDE + name));
         settings.addAll(clientSettings(plugin, config));
         int errors = settings.stream()
                 .mapToInt(setting -> setting.value().errors().size())
                 .sum();
         Map<String, String> unknown = UnknownSettings.in(config, known, own.names());
-        unknown.forEach((name, warning) -> warn(settings, name, config.get(name), warning));
+        unknown.forEach((name, warning) -> SettingAnswers.warn(settings, name, config.get(name), warning));
         return new ConfigValidation(
                 config.getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""),
                 errors,
                 List.copyOf(groups),
                 settings,
                 unknown);
-    }
-
-    /**
-     * Adds a warning in a form that all clients of Kafka Connect can show. They treat an error as a refusal, and some of
-     * them require a definition, whose documentation they show beside the setting.
-     */
-    private void warn(List<Setting> settings, String name, @Nullable String text, String warning) {
-        Value value = settings.stream()
-                .map(Setting::value)
-                .filter(judged -> judged.name().equals(name))
-                .findFirst()
-                .orElseGet(() -> new Value(name, text, List.of(), List.of(), true));
-        settings.removeIf(setting -> setting.value().name().equals(name));
-        settings.add(new Setting(
-                new Definition(
-                        name,
-                        ConfigDef.Type.STRING.name(),
-                        false,
-                        null,
-                        ConfigDef.Importance.LOW.name(),
-                        warning,
-                        null,
-                        ConfigDef.Width.NONE.name(),
-                        name,
-                        List.of(),
-                        -1),
-                value));
     }
 
     /** Merges the results for a setting that both the plugin and the runtime define. Errors of either count. */
@@ -335,8 +323,8 @@ final class ConfigValidator {
             ConfigDef definition = PluginDefinition.of(plugins.find(type, name, setting));
             Map<String, String> given = ConnectorDefinition.withPrefix(prefix, config);
             given.put(ConverterConfig.TYPE_CONFIG, part);
-            return settings(definition.configKeys(), definition.validateAll(given)).stream()
-                    .map(judged -> prefixed(prefix, judged))
+            return SettingAnswers.settings(definition.configKeys(), definition.validateAll(given)).stream()
+                    .map(judged -> SettingAnswers.prefixed(prefix, judged))
                     .toList();
         } catch (ConnectException e) {
             return List.of(); // Reported at the setting that names the converter.
@@ -351,11 +339,12 @@ final class ConfigValidator {
                 configured.connectorClass(plugin),
                 config);
         List<Setting> settings = new ArrayList<>();
-        settings.addAll(
-                clientSettings(owner, Clients.PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER));
-        settings.addAll(
-                clientSettings(owner, Clients.CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER));
-        settings.addAll(clientSettings(owner, Clients.ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
+        settings.addAll(clientSettings(
+                owner, ConnectorDefinition.PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER));
+        settings.addAll(clientSettings(
+                owner, ConnectorDefinition.CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER));
+        settings.addAll(clientSettings(
+                owner, ConnectorDefinition.ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
         return settings;
     }
 
@@ -373,36 +362,9 @@ final class ConfigValidator {
         }
         Map<String, ConfigKey> keys = new LinkedHashMap<>(definition.configKeys());
         keys.keySet().retainAll(given.keySet());
-        return settings(keys, values).stream()
-                .map(setting -> prefixed(prefix, setting))
+        return SettingAnswers.settings(keys, values).stream()
+                .map(setting -> SettingAnswers.prefixed(prefix, setting))
                 .toList();
-    }
-
-    private static Setting prefixed(String prefix, Setting setting) {
-        Value value = setting.value();
-        Definition definition = setting.definition();
-        return new Setting(
-                definition == null ? null : definition.behind(prefix),
-                new Value(
-                        value.name().startsWith(prefix) ? value.name() : prefix + value.name(),
-                        value.value(),
-                        value.recommendedValues(),
-                        value.errors(),
-                        value.visible()));
-    }
-
-    private static List<Setting> settings(Map<String, ConfigKey> keys, Map<String, ConfigValue> values) {
-        List<Setting> settings = new ArrayList<>();
-        values.forEach((name, value) -> {
-            if (!keys.containsKey(name)) {
-                settings.add(new Setting(null, value(value, null)));
-            }
-        });
-        keys.forEach((name, key) -> {
-            ConfigValue value = values.get(name);
-            settings.add(new Setting(definition(key), value(value == null ? new ConfigValue(name) : value, key.type)));
-        });
-        return settings;
     }
 
     /** Returns the plugin's definitions, then the runtime's. */
@@ -414,49 +376,11 @@ final class ConfigValidator {
         Map<String, ConfigKey> keys =
                 new LinkedHashMap<>(PluginDefinition.of(plugin).configKeys());
         if (PluginType.CONNECTORS.contains(plugin.type())) {
-            ConnectorDefinition.of(plugin, plugins, null, Map.of()).configKeys().forEach(keys::putIfAbsent);
+            ConnectorDefinition.of(plugin, plugins, Map.of(), Map.of())
+                    .configKeys()
+                    .forEach(keys::putIfAbsent);
         }
-        return keys.values().stream().map(ConfigValidator::definition).toList();
-    }
-
-    private static Definition definition(ConfigKey key) {
-        return new Definition(
-                key.name,
-                PluginSettings.namesPlugin(key) ? ConfigDef.Type.CLASS.name() : key.type.name(),
-                !key.hasDefault(),
-                key.hasDefault() ? ConfigDef.convertToString(key.defaultValue, key.type) : null,
-                key.importance.name(),
-                key.documentation,
-                key.group,
-                key.width.name(),
-                key.displayName,
-                key.dependents,
-                key.orderInGroup);
-    }
-
-    private static Value value(ConfigValue value, ConfigDef.@Nullable Type type) {
-        String text = text(value.value(), type);
-        List<String> recommended = value.recommendedValues().stream()
-                .map(choice -> String.valueOf(text(choice, elementOf(type))))
-                .toList();
-        return new Value(
-                value.name(),
-                text,
-                recommended,
-                value.errorMessages().stream().map(String::valueOf).toList(),
-                value.visible());
-    }
-
-    private static ConfigDef.@Nullable Type elementOf(ConfigDef.@Nullable Type type) {
-        return type == ConfigDef.Type.LIST ? ConfigDef.Type.STRING : type;
-    }
-
-    private static @Nullable String text(@Nullable Object value, ConfigDef.@Nullable Type type) {
-        if (value == null) {
-            return null;
-        }
-        boolean unparsed = value instanceof String && type != ConfigDef.Type.PASSWORD;
-        return type == null || unparsed ? value.toString() : ConfigDef.convertToString(value, type);
+        return keys.values().stream().map(SettingAnswers::definition).toList();
     }
 
     /**

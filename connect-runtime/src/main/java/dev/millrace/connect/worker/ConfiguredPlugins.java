@@ -6,6 +6,7 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,15 +22,15 @@ import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 
 /** Creates and configures the plugins that a connector's config names, or the worker's defaults. Thread-safe. */
-final class ConfiguredPlugins {
+public final class ConfiguredPlugins {
 
     /** The key under which Kafka Connect puts a task's class into the task's config. */
-    static final String TASK_CLASS = "task.class";
+    public static final String TASK_CLASS = "task.class";
 
     private final WorkerConfig config;
     private final Plugins plugins;
 
-    ConfiguredPlugins(WorkerConfig config, Plugins plugins) {
+    public ConfiguredPlugins(WorkerConfig config, Plugins plugins) {
         this.config = config;
         this.plugins = plugins;
     }
@@ -39,7 +40,7 @@ final class ConfiguredPlugins {
      *
      * @throws ConnectException in one line when there is no such plugin
      */
-    Plugin connector(Map<String, String> connectorConfig) {
+    public Plugin connector(Map<String, String> connectorConfig) {
         return plugins.find(
                 PluginType.CONNECTORS,
                 connectorConfig
@@ -48,7 +49,7 @@ final class ConfiguredPlugins {
                 ConnectorDefinition.CONNECTOR_CLASS);
     }
 
-    Class<? extends Connector> connectorClass(Plugin plugin) {
+    public Class<? extends Connector> connectorClass(Plugin plugin) {
         try {
             return Class.forName(plugin.className(), false, plugin.loader()).asSubclass(Connector.class);
         } catch (ClassNotFoundException | LinkageError e) {
@@ -56,7 +57,7 @@ final class ConfiguredPlugins {
         }
     }
 
-    Task newTask(Map<String, String> taskConfig, Plugin connector) {
+    public Task newTask(Map<String, String> taskConfig, Plugin connector) {
         String name = taskConfig.get(TASK_CLASS);
         if (name == null) {
             name = connector.newInstance(Connector.class).taskClass().getName();
@@ -72,7 +73,7 @@ final class ConfiguredPlugins {
         }
     }
 
-    Converters converters(Map<String, String> connectorConfig) {
+    public Converters converters(Map<String, String> connectorConfig) {
         return new Converters(
                 converter("key.converter", config.keyConverter(), true, connectorConfig),
                 converter("value.converter", config.valueConverter(), false, connectorConfig),
@@ -117,7 +118,7 @@ final class ConfiguredPlugins {
         return settings;
     }
 
-    <R extends ConnectRecord<R>> Transformations<R> transformations(Map<String, String> connectorConfig) {
+    public <R extends ConnectRecord<R>> Transformations<R> transformations(Map<String, String> connectorConfig) {
         List<Transformations.Link<R>> links = new ArrayList<>();
         for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
             Map<String, String> own =

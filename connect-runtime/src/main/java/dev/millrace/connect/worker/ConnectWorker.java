@@ -20,6 +20,10 @@ import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.PluginDefinition;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.LocalProgress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +84,8 @@ public final class ConnectWorker implements AutoCloseable {
         }
     }
 
-    RunningWorker worker() {
+    /** Returns the parts of the started worker. Internal: for the runtime's other packages. */
+    public RunningWorker worker() {
         RunningWorker worker = running;
         if (worker == null || closed) {
             throw new RequestRefusedException(503, closed ? "The worker is stopping." : "Worker is still starting up.");
@@ -399,6 +405,8 @@ public final class ConnectWorker implements AutoCloseable {
             return worker().validator().definitions(found);
         } catch (PluginNotFoundException e) {
             throw RequestRefusedException.notFound(e.getMessage());
+        } catch (ConfigException e) {
+            throw RequestRefusedException.badRequest(e.getMessage());
         }
     }
 

@@ -4,6 +4,8 @@ import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.UnknownSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,7 +94,7 @@ public final class ConnectorCheck {
     }
 
     /** Runs a validation, and returns each of its messages once. */
-    static List<Problem> problems(String connector, Supplier<ConfigValidation> validate) {
+    public static List<Problem> problems(String connector, Supplier<ConfigValidation> validate) {
         try {
             ConfigValidation validation = validate.get();
             Map<String, Problem> problems = new LinkedHashMap<>();

@@ -11,6 +11,12 @@ import dev.millrace.connect.task.SourceLetters;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.TopicEnsurer;
+import dev.millrace.connect.worker.client.AdminAnswers;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.TopicCreator;
+import dev.millrace.connect.worker.client.TopicLimitsCheck;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -23,7 +29,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /** Creates the topics and the parts of a task that belong to its connector's dead letter queue. One thread only. */
-final class DeadLetterParts {
+public final class DeadLetterParts {
 
     private static final String LARGE = Integer.toString(RecordClients.LETTER_BYTES_MAX);
 
@@ -34,7 +40,7 @@ final class DeadLetterParts {
     private final TaskClock clock;
     private final UnaryOperator<String> hide = KnownSecrets.OF_PROCESS::hide;
 
-    DeadLetterParts(String workerGroup, Clients.Owner owner, Admin admin, TaskClock clock) {
+    public DeadLetterParts(String workerGroup, Clients.Owner owner, Admin admin, TaskClock clock) {
         this.settings = DeadLetterSettings.of(owner.config());
         this.tolerant = ErrorPolicy.of(owner.config()).tolerateAll();
         this.replayTopic = ReplayRecords.topic(workerGroup, owner.task().connector());
@@ -42,7 +48,7 @@ final class DeadLetterParts {
         this.clock = clock;
     }
 
-    static boolean areWanted(Map<String, String> connectorConfig) {
+    public static boolean areWanted(Map<String, String> connectorConfig) {
         return !connectorConfig.getOrDefault(ConnectorDefinition.DLQ_TOPIC, "").isBlank();
     }
 
@@ -76,7 +82,7 @@ final class DeadLetterParts {
     }
 
     /** Returns the queue of a source whose producer is from {@link RecordClients#producer} with these settings. */
-    SourceDeadLetters sourceQueue(
+    public SourceDeadLetters sourceQueue(
             Producer<byte[], byte[]> producer, Map<String, Object> producerSettings, TopicEnsurer topics) {
         ensure(
                 settings.topic(),
@@ -95,7 +101,7 @@ final class DeadLetterParts {
     }
 
     /** Creates the replay topic. Its records never expire: a letter that outlives its record would be replayed again. */
-    void ensureReplayTopic() {
+    public void ensureReplayTopic() {
         ensure(
                 replayTopic,
                 Map.of(

@@ -3,18 +3,16 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
@@ -31,7 +29,6 @@ final class OffsetRequests {
     private static final String TOPIC = "kafka_topic";
     private static final String PARTITION = "kafka_partition";
     private static final String OFFSET = "kafka_offset";
-    private static final long TIMEOUT_MS = 30_000;
 
     private final WorkerStorage storage;
     private final SourceStorage sources;
@@ -92,7 +89,9 @@ final class OffsetRequests {
 
     private Map<TopicPartition, OffsetAndMetadata> committed(String group) {
         try {
-            return get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(), group);
+            return Futures.get(
+                    admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
+                    "read the offsets of group " + group);
         } catch (ConnectException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
                 return Map.of();
@@ -151,13 +150,13 @@ final class OffsetRequests {
                 .toList();
         try {
             if (!moved.isEmpty()) {
-                get(admin.alterConsumerGroupOffsets(group, moved).all(), group);
+                Futures.get(admin.alterConsumerGroupOffsets(group, moved).all(), "alter the offsets of group " + group);
             }
             if (!forgotten.isEmpty()) {
-                get(
+                Futures.get(
                         admin.deleteConsumerGroupOffsets(group, new HashSet<>(forgotten))
                                 .all(),
-                        group);
+                        "delete the offsets of group " + group);
             }
         } catch (ConnectException e) {
             if (e.getCause() instanceof UnknownMemberIdException || e.getCause() instanceof GroupNotEmptyException) {
@@ -246,18 +245,5 @@ final class OffsetRequests {
                 : "The Connect framework-managed offsets for this connector have been " + done
                         + " successfully. However, if this connector manages offsets externally, they will need to be"
                         + " manually " + done + " in the system that the connector uses.";
-    }
-
-    private static <T> T get(KafkaFuture<T> future, String group) {
-        try {
-            return future.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new ConnectException("Offsets of group " + group + ": " + e.getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new ConnectException("Offsets of group " + group + ": the cluster does not answer", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted", e);
-        }
     }
 }

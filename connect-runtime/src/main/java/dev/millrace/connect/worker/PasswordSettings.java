@@ -3,6 +3,8 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.PluginDefinition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -7,6 +7,13 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.ConfigLeases;
+import dev.millrace.connect.worker.supervision.Launcher;
+import dev.millrace.connect.worker.supervision.Reconciler;
+import dev.millrace.connect.worker.supervision.StatusPublisher;
+import dev.millrace.connect.worker.supervision.StatusView;
+import dev.millrace.connect.worker.supervision.TaskWithResources;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A started worker: creates its parts and connects them. */
-final class RunningWorker implements AutoCloseable {
+public final class RunningWorker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningWorker.class);
     private static final Duration CLOSE = Duration.ofSeconds(2);
@@ -80,7 +87,7 @@ final class RunningWorker implements AutoCloseable {
         this.registry = registry;
         this.plugins = new ConfiguredPlugins(config, registry);
         this.secrets = secrets;
-        var leases = new ConfigLeases(secrets, clock);
+        var leases = new ConfigLeases(secrets::resolve, clock);
         this.clients = clients;
         this.admin = admin;
         this.clusterId = clusterId;
@@ -96,11 +103,16 @@ final class RunningWorker implements AutoCloseable {
                 ? new GroupMember(
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
                 : new SoleWorker(config.workerId());
-        this.publisher = new StatusPublisher(config, storage, group, secrets::hide, clock);
+        this.publisher = new StatusPublisher(
+                config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
         this.statuses = new StatusView(storage, group, config.workerId(), clock);
         var host = new ConnectorHost(plugins, secrets, leases, storage, sources, metrics);
-        this.reconciler =
-                new Reconciler(storage.plan(), group, new Launcher(config, host, parts, clock), leases, publisher);
+        this.reconciler = new Reconciler(
+                storage.plan(),
+                group,
+                new Launcher(config.withPrefix(""), config.taskShutdownTimeoutMs(), host, parts, clock),
+                leases,
+                publisher);
         watch.reconciler = reconciler;
         storage.plan().listen(broadcast -> {
             if (broadcast instanceof Broadcast.Restart restart) {
@@ -127,7 +139,7 @@ final class RunningWorker implements AutoCloseable {
             Admin admin = open(opened, clients.admin());
             String clusterId = clusterId(admin);
             PlanWatch watch = new PlanWatch();
-            WorkerStorage storage = open(opened, WorkerStorage.open(config, clients, admin, watch));
+            WorkerStorage storage = open(opened, StorageSetup.open(config, clients, admin, watch));
             RunningWorker worker =
                     new RunningWorker(config, registry, secrets, clients, admin, clusterId, storage, watch, clock);
             worker.publisher.start();
@@ -165,15 +177,15 @@ final class RunningWorker implements AutoCloseable {
         return clusterId;
     }
 
-    Clients clients() {
+    public Clients clients() {
         return clients;
     }
 
-    Admin admin() {
+    public Admin admin() {
         return admin;
     }
 
-    WorkerStorage storage() {
+    public WorkerStorage storage() {
         return storage;
     }
 
@@ -181,11 +193,11 @@ final class RunningWorker implements AutoCloseable {
         return registry;
     }
 
-    ConfiguredPlugins plugins() {
+    public ConfiguredPlugins plugins() {
         return plugins;
     }
 
-    Secrets secrets() {
+    public Secrets secrets() {
         return secrets;
     }
 

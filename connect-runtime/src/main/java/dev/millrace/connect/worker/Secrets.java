@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Resolves references to config providers (KIP-297), and removes the resolved values from topics, responses and stack
  * traces. Thread-safe.
  */
-final class Secrets implements AutoCloseable {
+public final class Secrets implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);
 
@@ -45,7 +45,7 @@ final class Secrets implements AutoCloseable {
     private final ConfigSecrets configs;
     private final KnownSecrets known = new KnownSecrets();
 
-    Secrets(WorkerConfig config, Plugins plugins) {
+    public Secrets(WorkerConfig config, Plugins plugins) {
         RequestSettings settings = config.requests();
         Map<String, ConfigProvider> byName = providers(config, plugins);
         byName.put(EncryptedValues.NAME, settings.encrypted());
@@ -59,7 +59,7 @@ final class Secrets implements AutoCloseable {
     }
 
     /** Creates the resolver for configured providers, without plugins and keys. */
-    Secrets(Map<String, ConfigProvider> byName) {
+    public Secrets(Map<String, ConfigProvider> byName) {
         providers = List.copyOf(byName.values());
         provided = new ProvidedValues(byName);
         configs = new ConfigSecrets(config -> Optional.of(Set.of()), new EncryptedValues(""), true);
@@ -91,7 +91,7 @@ final class Secrets implements AutoCloseable {
      *
      * @throws ConnectException when a provider fails
      */
-    Map<String, String> resolve(Map<String, String> config) {
+    public Map<String, String> resolve(Map<String, String> config) {
         return resolve(config, ttlMs -> {});
     }
 
@@ -100,7 +100,7 @@ final class Secrets implements AutoCloseable {
      *
      * @param expiry receives the shortest validity of a value; not called if none expires
      */
-    Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
+    public Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
         return resolve(KnownSecrets.Use.RUNNING, config, expiry);
     }
 
@@ -144,7 +144,7 @@ final class Secrets implements AutoCloseable {
     }
 
     /** Returns the text without the values of providers and the literal secrets of resolved configs. */
-    String hide(String text) {
+    public String hide(String text) {
         return known.hide(text);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param transactionContext null unless the connector sets the boundaries of transactions
  */
-record SourceContext(
+public record SourceContext(
         Map<String, String> configs,
         OffsetStorageReader offsetStorageReader,
         @Nullable TransactionContext transactionContext,

@@ -6,6 +6,8 @@ import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.StorageTopics;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.TaskWithResources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 

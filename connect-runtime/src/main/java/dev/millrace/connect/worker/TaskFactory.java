@@ -25,8 +25,16 @@ import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.client.ClientFactory;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.TopicCreator;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.ConfigLeases;
+import dev.millrace.connect.worker.supervision.TaskThread;
+import dev.millrace.connect.worker.supervision.TaskWithResources;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -151,8 +159,8 @@ final class TaskFactory implements TaskThread.Parts {
                 ? clients.transactionalProducerSettings(owner, transactionTimeoutMs(connectorConfig))
                 : clients.sourceProducerSettings(owner);
         boolean queued = policy.tolerateAll() && DeadLetterParts.areWanted(connectorConfig);
-        Producer<byte[], byte[]> producer =
-                held(held, queued ? RecordClients.producer(producerSettings) : Clients.producer(producerSettings));
+        Producer<byte[], byte[]> producer = held(
+                held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
         TopicEnsurer topics = topicEnsurer(owner, thread, held);
         if (queued) {
             settings = settings.with(

@@ -447,7 +447,7 @@ public final class WorkerConfig {
     }
 
     /** Returns the settings for the worker's own clients, without those for connectors' clients. */
-    Map<String, Object> storageClientSettings(Set<String> names) {
+    public Map<String, Object> storageClientSettings(Set<String> names) {
         Map<String, Object> settings = new HashMap<>();
         parsed.originals().forEach((key, value) -> {
             if (names.contains(key) && !OWN_CLIENT_KEYS.contains(key)) {

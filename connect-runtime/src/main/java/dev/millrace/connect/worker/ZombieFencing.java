@@ -4,6 +4,8 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.TaskThread;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;

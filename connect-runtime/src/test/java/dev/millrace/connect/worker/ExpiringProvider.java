@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
 /** Returns "secret" for all keys, valid for the milliseconds in the path. */
-final class ExpiringProvider implements ConfigProvider {
+public final class ExpiringProvider implements ConfigProvider {
 
     @Override
     public ConfigData get(String path) {

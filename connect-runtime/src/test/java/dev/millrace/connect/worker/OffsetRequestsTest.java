@@ -13,6 +13,7 @@ import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
+import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;

@@ -12,6 +12,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

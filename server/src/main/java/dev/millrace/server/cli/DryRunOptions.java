@@ -1,8 +1,8 @@
 package dev.millrace.server.cli;
 
 import dev.millrace.connect.pipeline.DeclaredConnector;
-import dev.millrace.connect.worker.DryRun;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.millrace.server.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.pipeline.DeclaredConnector;
-import dev.millrace.connect.worker.DryRun;
+import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.server.logging.Logs;
 import java.time.Duration;
 import java.util.ArrayList;

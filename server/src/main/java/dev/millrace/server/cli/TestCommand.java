@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.pipeline.PipelineFile;
 import dev.millrace.connect.pipeline.TransformCase;
 import dev.millrace.connect.pipeline.TransformCases;
-import dev.millrace.connect.worker.DryRun;
+import dev.millrace.connect.worker.preview.DryRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.millrace.server.run;
 
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.pipeline.Pipeline;
-import dev.millrace.connect.worker.DeclaredTopics;
+import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.server.UserError;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,95 @@
+package dev.millrace.connect.worker;
+
+import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.connect.worker.storage.ConfigWriter;
+import dev.millrace.connect.worker.storage.OffsetStore;
+import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.connect.worker.storage.StatusStore;
+import dev.millrace.connect.worker.storage.StorageLog;
+import dev.millrace.connect.worker.storage.StorageTopics;
+import dev.millrace.connect.worker.storage.TransactionalConfigWriter;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the storage that a worker's settings describe. */
+final class StorageSetup {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageSetup.class);
+
+    private StorageSetup() {}
+
+    /** Creates the missing topics, and reads all to their ends. */
+    static WorkerStorage open(WorkerConfig config, Clients clients, Admin admin, Runnable onPlanChange) {
+        String configTopic = config.configTopic().name();
+        var topics = new StorageTopics(admin);
+        Map<String, Integer> partitions =
+                new HashMap<>(topics.ensure(Stream.of(config.configTopic(), config.offsetTopic(), config.statusTopic())
+                        .map(topic -> new StorageTopics.Wanted(
+                                topic.name(), topic.partitions(), topic.replicationFactor(), topic.settings()))
+                        .toList()));
+        if (partitions.getOrDefault(configTopic, 1) > 1) {
+            throw new ConnectException("Topic " + configTopic + " has " + partitions.get(configTopic)
+                    + " partitions; the config topic must have 1, for its records count in their order");
+        }
+        String activityTopic = config.statusTopic().name() + "-activity";
+        if (config.group().enabled()) {
+            partitions.putAll(ensureActivityTopic(topics, activityTopic, config));
+        }
+        var plan = new PlanStore(configTopic, onPlanChange);
+        var offsets = new OffsetStore(config.offsetTopic().name(), Duration.ofMillis(config.offsetFlushTimeoutMs()));
+        var statuses = new StatusStore(config.statusTopic().name(), config.workerId());
+        var activities = new ActivityStore(partitions.containsKey(activityTopic) ? activityTopic : null);
+        var log = new StorageLog(
+                clients.storageConsumer(),
+                clients.storageProducer(),
+                admin,
+                Map.of(
+                        configTopic,
+                        plan,
+                        offsets.topic(),
+                        offsets,
+                        config.statusTopic().name(),
+                        statuses,
+                        activityTopic,
+                        activities));
+        try {
+            log.start(partitions);
+        } catch (RuntimeException e) {
+            log.close();
+            throw e;
+        }
+        // As in Kafka Connect, a worker without exactly-once needs no transactions of the cluster.
+        boolean transactional =
+                config.group().enabled() && config.exactlyOnceSource() != WorkerConfig.ExactlyOnceSource.DISABLED;
+        return new WorkerStorage(
+                log,
+                plan,
+                offsets,
+                statuses,
+                activities,
+                transactional
+                        ? new TransactionalConfigWriter(log, configTopic, clients::configProducer)
+                        : ConfigWriter.direct(log, configTopic));
+    }
+
+    /** ACLs that were made for Kafka Connect don't cover this topic. */
+    private static Map<String, Integer> ensureActivityTopic(StorageTopics topics, String name, WorkerConfig config) {
+        try {
+            return topics.ensure(List.of(new StorageTopics.Wanted(
+                    name, 1, config.statusTopic().replicationFactor(), ActivityStore.TOPIC_SETTINGS)));
+        } catch (ConnectException e) {
+            LOG.warn(
+                    "Status details cover this worker only; create the compacted topic and restart: topic={} error={}",
+                    name,
+                    e.getMessage());
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.millrace.connect.worker.client;
+
+import dev.millrace.connect.deploy.ApplyRequest.Topic;
+import dev.millrace.connect.worker.storage.Futures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Checks and creates the topics of a pipeline. Never changes an existing topic. */
+public final class DeclaredTopics {
+    private final Admin admin;
+
+    public DeclaredTopics(Admin admin) {
+        this.admin = admin;
+    }
+
+    /**
+     * Returns the topics that don't exist.
+     *
+     * @param errors receives a line for each topic that has another number of partitions, or that the cluster would refuse
+     */
+    public List<Topic> missing(List<Topic> declared, Consumer<String> errors) {
+        Set<String> present = Futures.get(admin.listTopics().names(), "list topics");
+        List<String> existing =
+                declared.stream().map(Topic::name).filter(present::contains).toList();
+        Map<String, TopicDescription> descriptions =
+                Futures.get(admin.describeTopics(existing).allTopicNames(), "describe topics");
+        List<Topic> missing = new ArrayList<>();
+        for (Topic topic : declared) {
+            TopicDescription description = descriptions.get(topic.name());
+            if (description == null) {
+                missing.add(topic);
+                try {
+                    create(topic, true);
+                } catch (ConnectException e) {
+                    errors.accept(e.getMessage() + "; correct topics." + topic.name() + " in the pipeline");
+                }
+            } else if (topic.partitions() != null
+                    && topic.partitions() != description.partitions().size()) {
+                errors.accept("topic " + topic.name() + " has "
+                        + description.partitions().size() + " partitions and the pipeline declares "
+                        + topic.partitions() + ": change the pipeline, or delete the topic");
+            }
+        }
+        return missing;
+    }
+
+    /** Returns a line for each declared setting that an existing topic does not have. */
+    public List<String> differences(Topic topic) {
+        if (topic.config().isEmpty()) {
+            return List.of();
+        }
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+        Config config = Objects.requireNonNull(
+                Futures.get(admin.describeConfigs(List.of(resource)).all(), "describe topic " + topic.name())
+                        .get(resource));
+        List<String> differences = new ArrayList<>();
+        new TreeMap<>(topic.config()).forEach((name, value) -> {
+            ConfigEntry entry = config.get(name);
+            if (entry == null || !value.equals(entry.value())) {
+                differences.add("topic " + topic.name() + " exists without " + name + "=" + value
+                        + " and stays as it is: change it with kafka-configs");
+            }
+        });
+        return differences;
+    }
+
+    public void create(Topic topic) {
+        create(topic, false);
+    }
+
+    private void create(Topic topic, boolean validateOnly) {
+        NewTopic wanted = new NewTopic(
+                        topic.name(),
+                        Optional.ofNullable(topic.partitions()),
+                        Optional.ofNullable(topic.replicationFactor()))
+                .configs(topic.config());
+        try {
+            Futures.get(
+                    admin.createTopics(List.of(wanted), new CreateTopicsOptions().validateOnly(validateOnly))
+                            .all(),
+                    "create it");
+        } catch (ConnectException e) {
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw new ConnectException(
+                        "topic " + topic.name() + " can't be created: "
+                                + (e.getCause() instanceof KafkaException refusal ? refusal : e).getMessage(),
+                        e);
+            }
+        }
+    }
+}

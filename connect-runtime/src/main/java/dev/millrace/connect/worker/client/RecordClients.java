@@ -1,0 +1,43 @@
+package dev.millrace.connect.worker.client;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+/** Creates the clients for dead letters and single scans from the settings of other clients. */
+public final class RecordClients {
+
+    /** A dead letter must be able to hold a record that was too large for its own topic. */
+    public static final int LETTER_BYTES_MAX = 16 * 1024 * 1024;
+
+    private RecordClients() {}
+
+    static int requestBytesMax(Map<String, Object> producer) {
+        String name = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
+        return Integer.parseInt(String.valueOf(producer.getOrDefault(
+                        name, ProducerConfig.configDef().defaultValues().get(name)))
+                .trim());
+    }
+
+    /** Creates a producer with room for dead letters. {@link TopicLimitsCheck} applies the configured limit to other records. */
+    public static Producer<byte[], byte[]> producer(Map<String, Object> configured) {
+        Map<String, Object> settings = new HashMap<>(configured);
+        settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Math.max(LETTER_BYTES_MAX, requestBytesMax(configured)));
+        return ClientFactory.producer(settings);
+    }
+
+    /** Creates a consumer that joins no group, commits nothing and creates no topic. */
+    public static Consumer<byte[], byte[]> reader(Map<String, Object> configured) {
+        Map<String, Object> settings = new HashMap<>(configured);
+        settings.keySet().removeIf(name -> name.startsWith("group.") || name.equals(ConsumerConfig.CLIENT_ID_CONFIG));
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        settings.put(ConsumerConfig.ENABLE_METRICS_PUSH_CONFIG, false);
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20); // Closing waits for the last fetch.
+        return ClientFactory.consumer(settings);
+    }
+}

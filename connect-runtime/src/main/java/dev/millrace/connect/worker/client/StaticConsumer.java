@@ -1,0 +1,45 @@
+package dev.millrace.connect.worker.client;
+
+import java.util.Map;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * The consumer of a sink task, as a static member of its group. After a crash, the task's next consumer takes the place of
+ * the dead one at once; a dynamic member would first have to time out. When it is closed it leaves the group, unlike other
+ * static members, so that its partitions go to another member.
+ */
+final class StaticConsumer extends KafkaConsumer<byte[], byte[]> {
+
+    private final Runnable closed;
+
+    private StaticConsumer(Map<String, Object> settings, Runnable closed) {
+        super(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        this.closed = closed;
+    }
+
+    /**
+     * Opens a consumer.
+     *
+     * @param closed runs when the consumer is closed or can't be opened
+     */
+    static StaticConsumer open(Map<String, Object> settings, Runnable closed) {
+        try {
+            return new StaticConsumer(settings, closed);
+        } catch (RuntimeException e) {
+            closed.run();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            close(CloseOptions.groupMembershipOperation(GroupMembershipOperation.LEAVE_GROUP));
+        } finally {
+            closed.run();
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.millrace.connect.worker.deadletter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.millrace.connect.task.ErrorHeaders;
+import dev.millrace.connect.task.PlainValues;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.DeadLetter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Lists, shows and replays dead letters. All state is in topics, so any worker serves any connector. Thread-safe. */
+public final class DeadLetterRequests {
+
+    private static final int LISTED_MAX = 10_000;
+    private static final int REPLAYED_MAX = 100_000;
+    private static final int ERROR_CHARS_MAX = 500;
+
+    private final ConnectWorker worker;
+
+    public DeadLetterRequests(ConnectWorker worker) {
+        this.worker = worker;
+    }
+
+    /** Counts a connector's letters and returns the last ones; with {@code all}, also replayed ones. */
+    public DeadLetter.Listing list(String connector, boolean all, int limit) {
+        requireLimit(limit, LISTED_MAX);
+        Map<DeadLetter.State, Long> counts = new EnumMap<>(DeadLetter.State.class);
+        for (DeadLetter.State state : DeadLetter.State.values()) {
+            counts.put(state, 0L);
+        }
+        Deque<DeadLetter> last = new ArrayDeque<>();
+        try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
+            queue.read(letter -> {
+                counts.merge(letter.state(), 1L, Long::sum);
+                if (all || letter.state() != DeadLetter.State.REPLAYED) {
+                    last.add(summary(letter));
+                }
+                if (last.size() > limit) {
+                    last.remove();
+                }
+                return true;
+            });
+            return new DeadLetter.Listing(queue.topic(), counts, List.copyOf(last));
+        }
+    }
+
+    public DeadLetter.Content show(String connector, String id) {
+        try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
+            ConnectorQueue.Letter letter = find(queue, Set.of(id)).get(0);
+            List<DeadLetter.Header> headers = new ArrayList<>();
+            letter.record().headers().forEach(header -> {
+                JsonNode value = PlainValues.serialized(header.value());
+                // A Kafka Connect worker may have written the letter, with secrets.
+                headers.add(new DeadLetter.Header(
+                        header.key(),
+                        value.isTextual()
+                                ? TextNode.valueOf(worker.worker().secrets().hide(value.asText()))
+                                : value));
+            });
+            return new DeadLetter.Content(
+                    summary(letter),
+                    PlainValues.serialized(letter.record().key()),
+                    PlainValues.serialized(letter.record().value()),
+                    headers);
+        }
+    }
+
+    /** Replays the letters with these ids, or all pending letters if there are no ids. */
+    public DeadLetter.Replay replay(String connector, Set<String> ids, int limit) {
+        requireLimit(limit, REPLAYED_MAX);
+        try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
+            if (!ids.isEmpty()) {
+                find(queue, ids);
+            }
+            return new ReplayRun(worker, queue, ids, limit).run();
+        }
+    }
+
+    private static List<ConnectorQueue.Letter> find(ConnectorQueue queue, Set<String> ids) {
+        Set<String> missing = new TreeSet<>(ids);
+        List<ConnectorQueue.Letter> found = new ArrayList<>();
+        queue.read(letter -> {
+            if (missing.remove(letter.id())) {
+                found.add(letter);
+            }
+            return !missing.isEmpty();
+        });
+        if (!missing.isEmpty()) {
+            throw RequestRefusedException.notFound(
+                    "Connector " + queue.owner().task().connector() + " has no dead letter "
+                            + String.join(", ", missing) + ": millrace dlq list shows the ids");
+        }
+        return found;
+    }
+
+    private DeadLetter summary(ConnectorQueue.Letter letter) {
+        String message = letter.header(ErrorHeaders.MESSAGE);
+        String error = message == null
+                ? letter.header(ErrorHeaders.EXCEPTION)
+                : worker.worker().secrets().hide(message);
+        return new DeadLetter(
+                letter.id(),
+                letter.state(),
+                letter.record().timestamp(),
+                letter.origin(),
+                letter.header(ErrorHeaders.STAGE),
+                error == null ? null : error.substring(0, Math.min(error.length(), ERROR_CHARS_MAX)));
+    }
+
+    private static void requireLimit(int limit, int max) {
+        if (limit < 1 || limit > max) {
+            throw RequestRefusedException.badRequest("limit is " + limit + ": set it to a number from 1 to " + max);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.millrace.connect.worker.definition;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+
+/**
+ * The dead letter settings of a connector.
+ *
+ * @param topic empty for no queue
+ */
+public record DeadLetterSettings(
+        String topic, short replicas, boolean withContext, PutMode putMode, int consecutiveMax) {
+
+    private static final String PUT_MODE = "errors.deadletterqueue.put.mode";
+    private static final String CONSECUTIVE_MAX = "errors.deadletterqueue.put.consecutive.max";
+
+    private static final ConfigDef KAFKAS = new ConfigDef()
+            .define(
+                    ConnectorDefinition.DLQ_TOPIC,
+                    ConfigDef.Type.STRING,
+                    "",
+                    Importance.MEDIUM,
+                    "The topic for skipped records.")
+            .define(
+                    ConnectorDefinition.DLQ_COPIES,
+                    ConfigDef.Type.SHORT,
+                    (short) 3,
+                    Importance.MEDIUM,
+                    "The replication factor of that topic.")
+            .define(
+                    ConnectorDefinition.DLQ_CONTEXT,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    Importance.MEDIUM,
+                    "A source always adds the error headers.");
+
+    private static final ConfigDef PUT = new ConfigDef()
+            .define(
+                    PUT_MODE,
+                    ConfigDef.Type.STRING,
+                    "auto",
+                    ConfigDef.CaseInsensitiveValidString.in("auto", "buffered", "unbuffered", "off"),
+                    Importance.LOW,
+                    "How the bad record of a failed write is searched for.")
+            .define(
+                    CONSECUTIVE_MAX,
+                    ConfigDef.Type.INT,
+                    10,
+                    ConfigDef.Range.atLeast(1),
+                    Importance.LOW,
+                    "The most records in a row that failed writes move to the queue.");
+
+    public enum PutMode {
+        AUTO,
+        BUFFERED,
+        UNBUFFERED,
+        OFF
+    }
+
+    public static DeadLetterSettings of(Map<String, String> config) {
+        Map<String, String> own = new HashMap<>(config);
+        own.keySet()
+                .removeIf(
+                        key -> !key.startsWith("errors.")); // AbstractConfig would load a connector's config.providers.
+        var kafkas = new AbstractConfig(KAFKAS, own, false);
+        var put = new AbstractConfig(PUT, own, false);
+        return new DeadLetterSettings(
+                kafkas.getString(ConnectorDefinition.DLQ_TOPIC),
+                kafkas.getShort(ConnectorDefinition.DLQ_COPIES),
+                kafkas.getBoolean(ConnectorDefinition.DLQ_CONTEXT),
+                PutMode.valueOf(put.getString(PUT_MODE).toUpperCase(Locale.ROOT)),
+                put.getInt(CONSECUTIVE_MAX));
+    }
+
+    /** Defines the settings beyond Kafka Connect's if a config uses them, so that other validations equal Kafka Connect's. */
+    static void define(ConfigDef definition, Map<String, String> config) {
+        boolean sink = definition.names().contains(ConnectorDefinition.TOPICS_REGEX);
+        String prefix = sink ? "errors.deadletterqueue.put" : "errors.deadletterqueue";
+        if (config.keySet().stream().anyMatch(key -> key.startsWith(prefix))) {
+            (sink ? PUT : KAFKAS).configKeys().values().forEach(definition::define);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.millrace.connect.worker.definition;
+
+import dev.millrace.connect.plan.RestartPolicy;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.config.ConfigDef;
+
+/**
+ * Defines the connector settings that Kafka Connect lacks. A validation lists them only when the config sets them, so a config
+ * for Kafka Connect gets the same answer as there.
+ */
+public final class OwnSettings {
+
+    private static final ConfigDef DEFINITION = RestartPolicy.define(new ConfigDef());
+
+    private OwnSettings() {}
+
+    public static Set<String> names() {
+        return DEFINITION.names();
+    }
+
+    static void addUsed(ConfigDef definition, Map<String, String> config) {
+        DeadLetterSettings.define(definition, config);
+        DEFINITION.configKeys().values().stream()
+                .filter(key -> config.containsKey(key.name))
+                .forEach(definition::define);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.millrace.connect.worker.definition;
+
+import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.PluginVersions;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
+import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.storage.HeaderConverter;
+import org.apache.kafka.connect.transforms.Transformation;
+import org.apache.kafka.connect.transforms.predicates.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the settings that a plugin defines, whatever its type. */
+public final class PluginDefinition {
+
+    /** The types of plugins that a connector's config can name. */
+    public static final List<PluginType> LISTED = List.of(
+            PluginType.SINK,
+            PluginType.SOURCE,
+            PluginType.TRANSFORMATION,
+            PluginType.PREDICATE,
+            PluginType.CONVERTER,
+            PluginType.HEADER_CONVERTER);
+
+    private PluginDefinition() {}
+
+    /** Throws a {@link ConfigException} for a plugin of another type or version. */
+    public static void requireListed(Plugin plugin, String requirement) {
+        if (!LISTED.contains(plugin.type())) {
+            throw new ConfigException(plugin.className() + " is a "
+                    + plugin.type().title() + ": name a connector, converter, transformation or predicate");
+        }
+        String version = Objects.requireNonNullElse(plugin.version(), "undefined");
+        if (!PluginVersions.matches(version, requirement)) {
+            throw new ConfigException(
+                    "The worker has version " + version + " of " + plugin.className() + ", not " + requirement);
+        }
+    }
+
+    public static ConfigDef of(Plugin plugin) {
+        ConfigDef definition = plugin.ask(PluginDefinition::definition);
+        return definition == null ? new ConfigDef() : definition;
+    }
+
+    private static @Nullable ConfigDef definition(Object instance) {
+        if (instance instanceof Connector connector) {
+            return connector.config();
+        } else if (instance instanceof Converter converter) {
+            return converter.config();
+        } else if (instance instanceof HeaderConverter converter) {
+            return converter.config();
+        } else if (instance instanceof Transformation<?> transformation) {
+            return transformation.config();
+        } else if (instance instanceof Predicate<?> predicate) {
+            return predicate.config();
+        } else if (instance instanceof ConnectorClientConfigOverridePolicy policy) {
+            return policy.config();
+        }
+        return null;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.millrace.connect.worker.preview;
+
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Reads the first committed records of a sink's topics, outside its consumer group. */
+final class SinkSample {
+
+    private SinkSample() {}
+
+    static List<ConsumerRecord<byte[], byte[]>> take(
+            WorkerConfig worker, Map<String, String> config, int count, Duration timeout) {
+        Map<String, Object> settings = new HashMap<>(worker.consumerSettings());
+        settings.putAll(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
+        settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        try (var reader = RecordClients.reader(settings)) {
+            TopicScan.read(reader, partitions(reader.listTopics(timeout), config), record -> {
+                records.add(record);
+                return records.size() < count;
+            });
+        } catch (TimeoutException e) {
+            throw new ConnectException(
+                    "no broker answers at " + settings.get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG)
+                            + "; start one, or set --bootstrap-servers",
+                    e);
+        }
+        return records;
+    }
+
+    private static List<TopicPartition> partitions(
+            Map<String, List<PartitionInfo>> topics, Map<String, String> config) {
+        List<String> names = ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS));
+        Pattern pattern = Pattern.compile(
+                config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim());
+        List<TopicPartition> partitions = topics.values().stream()
+                .flatMap(List::stream)
+                .filter(partition -> names.contains(partition.topic())
+                        || (!Topic.isInternal(partition.topic())
+                                && pattern.matcher(partition.topic()).matches()))
+                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+                .toList();
+        if (partitions.isEmpty()) {
+            throw new ConnectException(
+                    "no topic matches '" + String.join(",", names) + pattern + "': check topics or topics.regex");
+        }
+        return partitions;
+    }
+}

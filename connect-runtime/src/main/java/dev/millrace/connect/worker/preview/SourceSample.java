@@ -1,0 +1,139 @@
+package dev.millrace.connect.worker.preview;
+
+import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.worker.ConfiguredPlugins;
+import dev.millrace.connect.worker.SourceContext;
+import dev.millrace.connect.worker.supervision.TaskWithResources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
+
+/**
+ * Polls the first records of a source, on a thread of its own, since a connector may block. The connector sees no stored
+ * offsets, and its commit methods are never called.
+ */
+final class SourceSample {
+
+    private static final long STOP_MS = 2_000;
+
+    /** A pause of this length after the first records ends the sample. */
+    private static final Duration QUIET = Duration.ofSeconds(3);
+
+    /** The CSV source moves and deletes empty or unreadable files without a commit. */
+    private static final String CSV_SOURCE = "dev.millrace.connector.csv.CsvSourceConnector";
+
+    private static final Set<String> CSV_WRITES =
+            Set.of("cleanup.policy", "finished.path", "error.path", "processing.file.extension");
+
+    private final ConfiguredPlugins plugins;
+    private final Plugin plugin;
+    private final Map<String, String> config;
+    private final int count;
+    private final Queue<SourceRecord> records = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+    private volatile boolean started;
+
+    SourceSample(ConfiguredPlugins plugins, Map<String, String> config, int count) {
+        this.plugins = plugins;
+        this.plugin = plugins.connector(config);
+        this.config = new HashMap<>(config);
+        this.count = count;
+        if (plugin.className().equals(CSV_SOURCE)) {
+            this.config.keySet().removeAll(CSV_WRITES);
+        }
+    }
+
+    List<SourceRecord> take(Duration timeout) {
+        Thread thread = new Thread(this::run, "preview");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            try {
+                done.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .get();
+            } finally {
+                thread.join(STOP_MS);
+            }
+        } catch (ExecutionException e) {
+            throw new ConnectException("the source fails", e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConnectException("interrupted", e);
+        }
+        if (!started) {
+            throw new ConnectException(
+                    "no task has started within " + timeout.toSeconds() + " s: check the source, or raise --timeout");
+        }
+        return records.stream().limit(count).toList();
+    }
+
+    private void run() {
+        List<AutoCloseable> held = new ArrayList<>();
+        try {
+            Metrics metrics = new Metrics();
+            held.add(metrics);
+            List<SourceTask> tasks = start(metrics, held);
+            started = !tasks.isEmpty();
+            long lastRecordNs = 0;
+            for (int i = 0; !done.isDone() && records.size() < count; i = (i + 1) % tasks.size()) {
+                List<SourceRecord> polled = tasks.get(i).poll();
+                if (polled != null && !polled.isEmpty()) {
+                    records.addAll(polled);
+                    lastRecordNs = System.nanoTime();
+                } else if (!records.isEmpty() && System.nanoTime() - lastRecordNs > QUIET.toNanos()) {
+                    break;
+                }
+            }
+            done.complete(true);
+        } catch (Exception | Error e) {
+            done.completeExceptionally(e);
+        } finally {
+            TaskWithResources.closeAll(held);
+        }
+    }
+
+    private List<SourceTask> start(Metrics metrics, List<AutoCloseable> held) throws InterruptedException {
+        var context = new SampleContext(
+                new PluginMetricsImpl(metrics, Map.of()), done::completeExceptionally, new Semaphore(0));
+        Connector connector = plugin.newInstance(Connector.class);
+        connector.initialize(context);
+        held.add(connector::stop);
+        connector.start(config);
+        List<Map<String, String>> configs = connector.taskConfigs(1);
+        while (configs.isEmpty() && !done.isDone()) {
+            if (context.reconfigurations().tryAcquire(STOP_MS / 2, TimeUnit.MILLISECONDS)) {
+                configs = connector.taskConfigs(1);
+            }
+        }
+        List<SourceTask> tasks = new ArrayList<>();
+        for (Map<String, String> given : configs) {
+            Map<String, String> taskConfig = new HashMap<>(given);
+            taskConfig.put(ConfiguredPlugins.TASK_CLASS, connector.taskClass().getName());
+            SourceTask task = (SourceTask) plugins.newTask(taskConfig, plugin);
+            task.initialize(new SourceContext(
+                    taskConfig,
+                    context,
+                    null,
+                    new PluginMetricsImpl(metrics, Map.of("task", Integer.toString(tasks.size())))));
+            held.add(task::stop);
+            task.start(taskConfig);
+            tasks.add(task);
+        }
+        return tasks;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.task.TaskCounters;
+import dev.millrace.connect.worker.answer.Activity;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the activity of a connector or task from its counters and failures, across its restarts. One thread. */
+final class ActivityTracker {
+    private static final long SAMPLE_INTERVAL_MS = 2_000;
+    private static final long BLOCKED_MS_MIN = 10_000;
+    private static final int FAILURES_MAX = 10;
+    private static final int ERROR_LENGTH_MAX = 500;
+
+    private final UnaryOperator<String> hideSecrets;
+    private final Deque<Activity.Failure> failures;
+    private Activity.Flow flow;
+    private @Nullable TaskCounters sampled;
+    private long sampledAtMs;
+    private long handled;
+
+    /** @param inherited the activity that the previous owner has published */
+    ActivityTracker(Activity inherited, UnaryOperator<String> hideSecrets) {
+        this.hideSecrets = hideSecrets;
+        this.failures = new ArrayDeque<>(inherited.failures());
+        this.flow = inherited.flow();
+    }
+
+    void onFailure(Throwable failure, String workerId, long nowMs) {
+        failures.add(new Activity.Failure(nowMs, workerId, shown(failure.toString())));
+        if (failures.size() > FAILURES_MAX) {
+            failures.remove();
+        }
+    }
+
+    Activity of(Supervisor run, long nowMs) {
+        if (run.thread() instanceof TaskThread task) {
+            sample(task.counters(), nowMs);
+        }
+        long busySinceMs = run.thread().busySinceMs();
+        return new Activity(
+                run.thread().state(),
+                run.configOffset(),
+                flow,
+                run.restarts(),
+                run.restartAtMs(),
+                nowMs - busySinceMs >= BLOCKED_MS_MIN ? busySinceMs : null,
+                List.copyOf(failures));
+    }
+
+    private void sample(TaskCounters counters, long nowMs) {
+        if (!counters.equals(sampled)) {
+            sampled = counters;
+            sampledAtMs = nowMs;
+            handled = 0;
+            flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError());
+        } else if (nowMs - sampledAtMs >= SAMPLE_INTERVAL_MS) {
+            long records = counters.out();
+            long nowHandled = records + counters.skipped() + counters.deadLettered();
+            long lag = counters.lag();
+            String error = counters.lastError();
+            flow = new Activity.Flow(
+                    records,
+                    Math.round((records - flow.records()) * 10_000.0 / (nowMs - sampledAtMs)) / 10.0,
+                    counters.failed(),
+                    lag < 0 ? null : lag,
+                    nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
+                    error == null ? flow.lastError() : shown(error));
+            handled = nowHandled;
+            sampledAtMs = nowMs;
+        }
+    }
+
+    private String shown(String error) {
+        String hidden = hideSecrets.apply(error);
+        return hidden.substring(0, Math.min(hidden.length(), ERROR_LENGTH_MAX));
+    }
+}

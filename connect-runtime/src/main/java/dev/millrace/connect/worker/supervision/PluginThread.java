@@ -1,0 +1,151 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.worker.answer.RunState;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The thread of a connector or task. Only this thread waits for the plugin; others make requests and read its state. */
+public abstract class PluginThread {
+    private static final Logger LOG = LoggerFactory.getLogger(PluginThread.class);
+
+    /** The result of {@link #busySinceMs} while the thread waits for work. */
+    static final long NOT_BUSY = Long.MAX_VALUE;
+
+    final Signal signal = new Signal();
+    final InstantSource clock;
+    private final Work work;
+    private final ConnectorPlan plan;
+    private final Runnable onChange;
+    private volatile boolean stopWanted;
+    private volatile boolean abandoned;
+    private volatile boolean ended;
+    private volatile long busySinceMs;
+    private volatile RunState state = RunState.UNASSIGNED;
+    private volatile @Nullable Throwable failure;
+    private volatile @Nullable String version;
+
+    /** @param onChange called after a change of state and at the thread's end; must not block */
+    PluginThread(Work work, ConnectorPlan plan, InstantSource clock, Runnable onChange) {
+        this.work = work;
+        this.plan = plan;
+        this.clock = clock;
+        this.onChange = onChange;
+        this.busySinceMs = clock.millis();
+    }
+
+    /** Runs the plugin until it has to stop. */
+    abstract void runPlugin() throws InterruptedException;
+
+    /** @param askVersion runs on the new thread, because it creates an instance of the plugin */
+    final void start(Supplier<@Nullable String> askVersion) {
+        WorkId id = work.id();
+        Thread thread = new Thread(
+                () -> run(askVersion),
+                id.namesTask() ? "task-thread-" + id.taskId() : "connector-thread-" + id.connector());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run(Supplier<@Nullable String> askVersion) {
+        try {
+            version = askVersion.get();
+            runPlugin();
+        } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
+            fail(e);
+        } finally {
+            if (abandoned) {
+                LOG.warn("An abandoned thread has ended: {}", work.id());
+            }
+            busySinceMs = NOT_BUSY;
+            ended = true;
+            onChange.run();
+        }
+    }
+
+    /** Keeps the first failure; later ones may follow from it. */
+    final synchronized void fail(Throwable cause) {
+        if (failure == null) {
+            failure = cause;
+            change(RunState.FAILED);
+        }
+    }
+
+    final synchronized void change(RunState next) {
+        if (state != next && state != RunState.FAILED) {
+            state = next;
+            onChange.run();
+        }
+    }
+
+    /** Waits for a time, a condition or a stop. */
+    final void rest(long durationMs, BooleanSupplier condition) throws InterruptedException {
+        busySinceMs = NOT_BUSY;
+        signal.await(durationMs, () -> stopWanted || condition.getAsBoolean());
+        beginStep();
+    }
+
+    /** Shows that the thread does not hang. Returns the time. */
+    final long beginStep() {
+        long nowMs = clock.millis();
+        busySinceMs = nowMs;
+        return nowMs;
+    }
+
+    void stop() {
+        stopWanted = true;
+        signal.raise();
+    }
+
+    /**
+     * Gives up a thread that did not stop in time. It is not interrupted, because that would close the files of an embedded database for all
+     * tasks that use it.
+     */
+    void abandon() {
+        abandoned = true;
+    }
+
+    final Work work() {
+        return work;
+    }
+
+    /** Returns the plan of the connector at the thread's start. */
+    public final ConnectorPlan plan() {
+        return plan;
+    }
+
+    final RunState state() {
+        return state;
+    }
+
+    final @Nullable Throwable failure() {
+        return failure;
+    }
+
+    final @Nullable String version() {
+        return version;
+    }
+
+    final long busySinceMs() {
+        return busySinceMs;
+    }
+
+    final boolean stopWanted() {
+        return stopWanted;
+    }
+
+    final boolean isAbandoned() {
+        return abandoned;
+    }
+
+    /** Returns whether a successor may start. */
+    final boolean isOver() {
+        return ended || abandoned;
+    }
+}

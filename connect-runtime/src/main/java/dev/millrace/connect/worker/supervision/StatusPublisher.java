@@ -1,0 +1,235 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.group.SoleWorker;
+import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.StatusStore;
+import dev.millrace.connect.worker.storage.WorkerStorage;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes the states and the activity of this worker's connectors and tasks, on a thread of its own. It compares with the stored state
+ * again and again, because a former owner that returns from a pause may overwrite it.
+ */
+public final class StatusPublisher implements StatusListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
+    private static final long INTERVAL_MS = 500;
+    private static final long CLOSE_MS = 1_000;
+
+    private final String workerId;
+    private final String configTopic;
+    private final WorkerStorage storage;
+    private final WorkerGroup group;
+    private final UnaryOperator<String> hideSecrets;
+
+    private final InstantSource clock;
+    private final Map<WorkId, Published> published = new HashMap<>();
+    private final Queue<Runnable> failures = new ConcurrentLinkedQueue<>();
+    private final Signal signal = new Signal();
+    private final Thread thread = new Thread(this::run, "connect-status");
+    private volatile Map<WorkId, Supervisor> runs = Map.of();
+    private volatile boolean changed;
+    private volatile boolean closing;
+
+    /** The last records that this worker has written for a connector or task. */
+    private static final class Published {
+        private final ActivityTracker tracker;
+        private StatusStore.@Nullable Status status;
+        private @Nullable Activity activity;
+        private CompletableFuture<?> write = CompletableFuture.allOf();
+        private long writtenAtMs;
+
+        private Published(ActivityTracker tracker) {
+            this.tracker = tracker;
+        }
+    }
+
+    public StatusPublisher(
+            String workerId,
+            String configTopic,
+            WorkerStorage storage,
+            WorkerGroup group,
+            UnaryOperator<String> hideSecrets,
+            InstantSource clock) {
+        this.workerId = workerId;
+        this.configTopic = configTopic;
+        this.storage = storage;
+        this.group = group;
+        this.hideSecrets = hideSecrets;
+
+        this.clock = clock;
+        this.thread.setDaemon(true);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    @Override
+    public void onRuns(Map<WorkId, Supervisor> current) {
+        runs = current;
+        changed = true;
+        signal.raise();
+    }
+
+    @Override
+    public void onFailure(Supervisor run, Throwable failure) {
+        WorkId id = run.thread().work().id();
+        long nowMs = clock.millis();
+        Long restartAtMs = run.restartAtMs();
+        LOG.error(
+                "{} failed: {} restartInMs={} {}",
+                id.namesTask() ? "Task" : "Connector",
+                id,
+                restartAtMs == null ? "never" : Long.toString(restartAtMs - nowMs),
+                trace(failure));
+        failures.add(() -> publishedOf(id).tracker.onFailure(failure, workerId, nowMs));
+    }
+
+    private void run() {
+        for (boolean last = false; !last; ) {
+            last = closing;
+            changed = false;
+            try {
+                publish();
+                removeUnplanned();
+            } catch (RuntimeException | OutOfMemoryError e) { // A plugin may have filled the heap.
+                LOG.warn("Statuses not published, will try again: error={}", e.toString());
+            }
+            try {
+                signal.await(INTERVAL_MS, () -> changed || closing);
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    private void publish() {
+        Map<WorkId, Supervisor> current = runs;
+        for (Runnable failure = failures.poll(); failure != null; failure = failures.poll()) {
+            failure.run();
+        }
+        current.forEach((id, run) -> publish(id, run, publishedOf(id), clock.millis()));
+        published.forEach((id, last) -> {
+            if (!current.containsKey(id)) {
+                release(id, last.status);
+            }
+        });
+        published.keySet().retainAll(current.keySet());
+    }
+
+    private Published publishedOf(WorkId id) {
+        return published.computeIfAbsent(
+                id,
+                key -> new Published(new ActivityTracker(storage.activities().of(id), hideSecrets)));
+    }
+
+    private void publish(WorkId id, Supervisor run, Published last, long nowMs) {
+        if (run.isLeaving() && !isStoredAsOwn(id)) {
+            return;
+        }
+        RunState state = run.thread().state();
+        var status = new StatusStore.Status(
+                state, workerId, trace(run.thread().failure()), run.thread().version());
+        Activity activity = last.tracker.of(run, nowMs);
+        // During an outage of the brokers, only changes of state are queued.
+        boolean settled = last.write.isDone() && nowMs - last.writtenAtMs >= INTERVAL_MS;
+        boolean newStatus = !status.equals(last.status)
+                || (settled && !status.equals(storage.statuses().of(id)));
+        if (newStatus
+                || (last.write.isDone() && !activity.equals(last.activity))
+                || (settled && !activity.equals(storage.activities().of(id)))) {
+            last.write = storage.activities().put(storage.log(), id, activity).whenComplete((written, error) -> {
+                if (error != null) {
+                    LOG.warn("Activity not written: {} error={}", id, error.toString());
+                }
+            });
+            last.activity = activity;
+            last.writtenAtMs = nowMs;
+        }
+        if (newStatus) {
+            last.write = CompletableFuture.allOf(
+                    last.write, storage.statuses().put(storage.log(), id, status, group.generation()));
+            last.status = status;
+        }
+    }
+
+    /** A failure stays visible until the next run. */
+    private void release(WorkId id, StatusStore.@Nullable Status last) {
+        if (last != null
+                && last.state() != RunState.FAILED
+                && isStoredAsOwn(id)
+                && storage.plan().image().contains(id)) {
+            storage.statuses()
+                    .put(
+                            storage.log(),
+                            id,
+                            new StatusStore.Status(RunState.UNASSIGNED, workerId, null, last.version()),
+                            group.generation());
+        }
+    }
+
+    private boolean isStoredAsOwn(WorkId id) {
+        StatusStore.Status stored = storage.statuses().of(id);
+        return stored != null && stored.workerId().equals(workerId);
+    }
+
+    /** Removes the states of work that has left the plan and has ended. */
+    private void removeUnplanned() {
+        List<WorkId> obsolete =
+                storage.statuses().ids().stream().filter(this::isObsolete).toList();
+        if (obsolete.isEmpty()) {
+            return;
+        }
+        // The state of a new connector may have arrived before its config.
+        storage.log().readToEndNow(configTopic);
+        obsolete.stream().filter(this::isObsolete).forEach(id -> {
+            storage.statuses().remove(storage.log(), id);
+            Futures.get(storage.activities().put(storage.log(), id, null), "remove the activity of " + id);
+        });
+    }
+
+    /** Each worker removes its own states, and those of workers that have left the group. */
+    private boolean isObsolete(WorkId id) {
+        StatusStore.Status stored = storage.statuses().of(id);
+        Set<String> workers = group.workers();
+        if (stored == null
+                || workers.isEmpty()
+                || runs.containsKey(id)
+                || storage.plan().image().contains(id)) {
+            return false;
+        }
+        return isStoredAsOwn(id) || (!(group instanceof SoleWorker) && !workers.contains(stored.workerId()));
+    }
+
+    private @Nullable String trace(@Nullable Throwable failure) {
+        return failure == null ? null : hideSecrets.apply(Utils.stackTrace(failure));
+    }
+
+    /** Publishes the last states, and ends the thread. */
+    @Override
+    public void close() {
+        closing = true;
+        signal.raise();
+        try {
+            thread.join(CLOSE_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

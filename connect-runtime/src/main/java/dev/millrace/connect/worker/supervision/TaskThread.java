@@ -1,0 +1,164 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.plan.Desired;
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.task.TaskClock;
+import dev.millrace.connect.task.TaskCounters;
+import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.answer.RunState;
+import java.time.InstantSource;
+import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a task on a thread of its own: creates the task, calls its steps until it has to stop, and closes it. Other threads
+ * request pauses and stops and read its state.
+ */
+public final class TaskThread extends PluginThread implements TaskClock {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
+
+    private final Desired.Task task;
+    private final Parts parts;
+
+    private final TaskCounters counters = new TaskCounters();
+
+    private final Queue<Runnable> onAbandon = new ConcurrentLinkedQueue<>();
+
+    private volatile boolean pauseWanted;
+
+    private volatile @Nullable WorkerTask workerTask;
+
+    /** Creates a task, on the task's own thread, since plugins may be slow. */
+    public interface Parts {
+        WorkerTask assemble(Desired.Task task, TaskThread thread);
+    }
+
+    TaskThread(Desired.Task task, Parts parts, InstantSource clock, Runnable onChange) {
+        super(Work.of(task.id(), task.plan()), task.plan(), clock, onChange);
+        this.task = task;
+        this.parts = parts;
+        this.pauseWanted = task.paused();
+    }
+
+    Desired.Task task() {
+        return task;
+    }
+
+    public TaskId id() {
+        return task.id();
+    }
+
+    public TaskCounters counters() {
+        return counters;
+    }
+
+    boolean pauseWanted() {
+        return pauseWanted;
+    }
+
+    void pause(boolean wanted) {
+        pauseWanted = wanted;
+        signal.raise();
+    }
+
+    @Override
+    void stop() {
+        super.stop();
+        WorkerTask running = workerTask;
+        if (running != null) {
+            running.wake();
+        }
+    }
+
+    /** Also closes the clients of the task, so that it can write no more. */
+    @Override
+    void abandon() {
+        super.abandon();
+        Thread releasing = new Thread(this::release, "task-release-" + id()); // Closing a producer may block.
+        releasing.setDaemon(true);
+        releasing.start();
+    }
+
+    /** Adds work for the case that the task is abandoned. It runs on another thread than the task's. Any thread. */
+    public void onAbandon(Runnable work) {
+        onAbandon.add(work);
+        if (isAbandoned()) {
+            release();
+        }
+    }
+
+    private void release() {
+        Runnable work;
+        while ((work = onAbandon.poll()) != null) {
+            try {
+                work.run();
+            } catch (RuntimeException e) {
+                LOG.warn("Abandoned task holds on to a client: task={}", id(), e);
+            }
+        }
+    }
+
+    @Override
+    public long nowMs() {
+        return clock.millis();
+    }
+
+    @Override
+    public boolean pause(long durationMs) {
+        try {
+            rest(durationMs, () -> false);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        return !stopWanted();
+    }
+
+    @Override
+    void runPlugin() throws InterruptedException {
+        if (stopWanted()) {
+            return;
+        }
+        WorkerTask running;
+        try {
+            running = parts.assemble(task, this);
+        } catch (CancellationException e) {
+            if (stopWanted()) {
+                return;
+            }
+            throw e;
+        }
+        workerTask = running;
+        try {
+            while (!stopWanted()) {
+                boolean pause = pauseWanted;
+                long nowMs = beginStep();
+                change(pause ? RunState.PAUSED : RunState.RUNNING);
+                long waitMs = running.step(nowMs, pause);
+                if (waitMs > 0) {
+                    rest(waitMs, () -> pauseWanted != pause);
+                }
+            }
+        } catch (Throwable e) {
+            // The first failure is reported; failures of closing may follow from it.
+            fail(e);
+            closeFailed(running, e);
+            return;
+        }
+        running.close(false);
+    }
+
+    private void closeFailed(WorkerTask running, Throwable failedWith) {
+        try {
+            running.close(true);
+        } catch (Throwable e) {
+            failedWith.addSuppressed(e);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.millrace.connect.worker.supervision;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.PlanEvent;
+import dev.millrace.connect.plan.PlanRecords;
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.secret.ProvidedValues;
+import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.ExpiringProvider;
+import dev.millrace.connect.worker.group.SoleWorker;
+import dev.millrace.connect.worker.storage.PlanStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReconcilerTest {
+
+    private static final Map<String, String> CONFIG = Map.of(
+            "name", "rows",
+            "connector.class", "dev.millrace.connect.doubles.MemorySinkConnector",
+            "password", "${vault:3600000:password}");
+
+    private final AtomicLong nowMs = new AtomicLong(1_000_000);
+    private final ConfigLeases leases = new ConfigLeases(
+            new ProvidedValues(Map.of("vault", new ExpiringProvider()))::resolve,
+            () -> Instant.ofEpochMilli(nowMs.get()));
+    private final AtomicInteger connectorStarts = new AtomicInteger();
+    private final AtomicInteger taskStarts = new AtomicInteger();
+    private Reconciler reconciler;
+
+    private final WorkerTask idle = new WorkerTask() {
+        @Override
+        public long step(long now, boolean pause) {
+            return 60_000;
+        }
+
+        @Override
+        public void close(boolean failed) {}
+    };
+
+    private final class Host implements ConnectorThread.Host {
+        private final Plugins plugins =
+                Plugins.discover(List.of(), "service_load", getClass().getClassLoader());
+
+        @Override
+        public Plugin plugin(Map<String, String> config) {
+            return plugins.find(PluginType.CONNECTORS, config.get("connector.class"), "connector.class");
+        }
+
+        @Override
+        public Map<String, String> resolve(ConnectorPlan connector) {
+            connectorStarts.incrementAndGet();
+            return leases.resolve(connector, connector.config());
+        }
+
+        @Override
+        public OffsetStorageReader offsets(ConnectorPlan connector, List<AutoCloseable> held) {
+            throw new UnsupportedOperationException("A sink has no source offsets");
+        }
+
+        @Override
+        public PluginMetrics metrics(String connector, List<AutoCloseable> held) {
+            return new PluginMetricsImpl(new Metrics(), Map.of());
+        }
+
+        @Override
+        public void setTasks(
+                ConnectorPlan plan,
+                Map<String, String> resolved,
+                Connector connector,
+                List<Map<String, String>> tasks) {}
+    }
+
+    private static final class NoNotes implements StatusListener {
+        @Override
+        public void onRuns(Map<WorkId, Supervisor> runs) {}
+
+        @Override
+        public void onFailure(Supervisor run, Throwable failure) {}
+    }
+
+    @BeforeEach
+    void start() {
+        var plan = new PlanStore("configs", () -> {});
+        long offset = 0;
+        for (PlanEvent event : List.of(
+                new PlanEvent.ConnectorConfigured("rows", CONFIG),
+                new PlanEvent.TaskConfigured(new TaskId("rows", 0), CONFIG),
+                new PlanEvent.TasksCommitted("rows", 1))) {
+            PlanRecords.Entry entry = PlanRecords.encode(event);
+            plan.read(new ConsumerRecord<>("configs", 0, offset++, Utils.utf8(entry.key()), entry.value()));
+        }
+        reconciler = new Reconciler(
+                plan,
+                new SoleWorker("here"),
+                new Launcher(
+                        Map.of(),
+                        5_000,
+                        new Host(),
+                        (task, thread) -> {
+                            taskStarts.incrementAndGet();
+                            return idle;
+                        },
+                        () -> Instant.ofEpochMilli(nowMs.get())),
+                leases,
+                new NoNotes());
+        reconciler.start();
+    }
+
+    @AfterEach
+    void close() {
+        reconciler.close();
+    }
+
+    @Test
+    void restarts_a_connector_and_its_tasks_when_a_value_of_its_config_expires() {
+        await().until(() -> connectorStarts.get() == 1 && taskStarts.get() == 1);
+        nowMs.addAndGet(3_600_000);
+        reconciler.wake();
+
+        await().until(() -> connectorStarts.get() == 2 && taskStarts.get() == 2);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.millrace.connect.worker.supervision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.Desired;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.task.WorkerTask;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class TaskThreadTest {
+
+    private static final Map<String, String> CONFIG = Map.of("name", "rows");
+
+    private final CountDownLatch writing = new CountDownLatch(1);
+    private final CountDownLatch written = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean interrupted;
+
+    /** Like a sink that waits for its database, must not be interrupted. */
+    private final WorkerTask slow = new WorkerTask() {
+        @Override
+        public long step(long nowMs, boolean pause) {
+            writing.countDown();
+            try {
+                written.await();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+            return 0;
+        }
+
+        @Override
+        public void close(boolean failed) {
+            ended.countDown();
+        }
+    };
+
+    private TaskThread thread() {
+        ConnectorPlan plan = new ConnectorPlan("rows", CONFIG, 1, TargetState.RUNNING, List.of(CONFIG), 1, CONFIG, 1);
+        return new TaskThread(
+                new Desired.Task(new TaskId("rows", 0), CONFIG, plan),
+                (task, thread) -> slow,
+                InstantSource.system(),
+                () -> {});
+    }
+
+    @Test
+    void lets_an_abandoned_task_finish_what_it_writes() throws InterruptedException {
+        TaskThread thread = thread();
+        thread.start(() -> null);
+        writing.await();
+        thread.stop();
+        thread.abandon();
+        written.countDown();
+        ended.await();
+
+        assertThat(interrupted).isFalse();
+    }
+
+    @Test
+    void frees_the_clients_of_an_abandoned_task_while_it_is_still_busy() throws InterruptedException {
+        TaskThread thread = thread();
+        thread.onAbandon(written::countDown);
+        thread.start(() -> null);
+        writing.await();
+        thread.stop();
+        thread.abandon();
+        ended.await();
+
+        assertThat(interrupted).isFalse();
+    }
+
+    @Test
+    void frees_the_clients_that_an_abandoned_task_opens_later() throws InterruptedException {
+        TaskThread thread = thread();
+        thread.abandon();
+        thread.onAbandon(ended::countDown);
+
+        ended.await();
+    }
+}
