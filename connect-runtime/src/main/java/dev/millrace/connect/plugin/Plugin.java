@@ -1,8 +1,14 @@
 package dev.millrace.connect.plugin;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +23,10 @@ public final class Plugin {
     private final String className;
     private final PluginType type;
     private final ClassLoader loader;
+
+    /** The next lower version of the class. Set during the discovery. */
+    private volatile @Nullable Plugin older;
+
     private volatile @Nullable Version version;
 
     /**
@@ -70,6 +80,63 @@ public final class Plugin {
             version = known;
         }
         return known.text();
+    }
+
+    /** Returns this and the lower installed versions of the class, highest first. */
+    public List<Plugin> versions() {
+        List<Plugin> versions = new ArrayList<>();
+        for (Plugin next = this; next != null; next = next.older) {
+            versions.add(next);
+        }
+        return versions;
+    }
+
+    /** Adds a copy of the class, in place of one with the same version. Returns the highest version. */
+    Plugin with(Plugin copy) {
+        int order = PluginVersions.ORDER.compare(copy.version(), version());
+        Plugin next = older;
+        if (order >= 0) {
+            copy.older = order == 0 ? next : this;
+            return copy;
+        }
+        older = next == null ? copy : next.with(copy);
+        return this;
+    }
+
+    /**
+     * Returns the highest version that meets a requirement (KIP-891). A plugin without a version meets all.
+     *
+     * @throws PluginNotFoundException if none does, or the requirement is malformed
+     */
+    public Plugin requireVersion(@Nullable String requirement) {
+        if (requirement == null || requirement.isBlank() || version() == null) {
+            return this;
+        }
+        try {
+            return versions().stream()
+                    .filter(copy -> copy.version() != null
+                            && PluginVersions.matches(requireNonNull(copy.version()), requirement))
+                    .findFirst()
+                    .orElseThrow(() -> new PluginNotFoundException(
+                            "The worker has version " + String.join(", ", versionNames()) + " of " + className
+                                    + ", not " + requirement + ": install it, or require another version"));
+        } catch (ConfigException e) {
+            throw new PluginNotFoundException(className + ": " + e.getMessage());
+        }
+    }
+
+    /** Falls back to the highest version, so that a config with a wrong requirement can be shown and validated. */
+    public Plugin preferVersion(@Nullable String requirement) {
+        try {
+            return requireVersion(requirement);
+        } catch (PluginNotFoundException e) {
+            LOG.debug("The highest version stands in: {}", e.getMessage());
+            return this;
+        }
+    }
+
+    public List<String> versionNames() {
+        return versions().stream().map(Plugin::version).filter(Objects::nonNull).toList();
     }
 
     private @Nullable String askVersion() {

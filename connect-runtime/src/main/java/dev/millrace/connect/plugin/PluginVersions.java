@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares versions of plugins, and checks them against the requirement of a config (KIP-891). */
 public final class PluginVersions {
+    /** The setting for a requirement, after the prefix of the plugin's settings. */
+    public static final String SETTING = "plugin.version";
 
     /** Maven's notation, such as {@code [1.2,2.0)}; a single limit means that version. */
     private static final Pattern RANGE = Pattern.compile("([\\[(])([^,\\[\\]()]*)(?:(,)([^,\\[\\]()]*))?([\\])])");

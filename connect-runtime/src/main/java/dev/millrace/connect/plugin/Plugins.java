@@ -152,19 +152,17 @@ public final class Plugins implements Closeable {
     }
 
     /**
-     * Adds a plugin. Of several copies of a class the highest version wins, then the isolated one. Kafka's own plugins are
+     * Adds a plugin. Of two copies with the same version the isolated one wins. Kafka's own plugins are
      * always the worker's if it has them, because many folders contain them by accident.
      */
     private void add(Plugin plugin) {
         Map<String, Plugin> plugins = Objects.requireNonNull(byClassName.get(plugin.type()));
-        Plugin present = plugins.get(plugin.className());
+
         Plugin own = plugins.get(KafkaPluginReplacements.of(plugin.className()));
         if (plugin.className().startsWith("org.apache.kafka.") && own != null && !own.isIsolated()) {
             return;
         }
-        if (present == null || PluginVersions.ORDER.compare(plugin.version(), present.version()) >= 0) {
-            plugins.put(plugin.className(), plugin);
-        }
+        plugins.merge(plugin.className(), plugin, Plugin::with);
     }
 
     private void nameAliases() {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -45,6 +46,9 @@ public final class Clients {
 
     /** Unlimited, as in Kafka Connect: an unavailable broker delays records, but fails no task and loses nothing. */
     private static final int DELIVERY_TIMEOUT_MS = Integer.MAX_VALUE;
+
+    /** An instance id is a hash, so the numbers of former tasks are tried. */
+    private static final int FORMER_TASKS_MAX = 1_000;
 
     private static final String BOOTSTRAP = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
 
@@ -259,6 +263,14 @@ public final class Clients {
         return config.group().enabled()
                 ? hash(config.groupId(), config.configTopic().name(), task.toString())
                 : hash(config.groupId(), config.workerId(), HostName.LOCAL, task.toString());
+    }
+
+    /** Returns the members that stand for this task or a later one. An abandoned task of this worker keeps its partitions. */
+    List<String> instancesFrom(TaskId first, Set<String> members) {
+        return IntStream.range(first.task(), members.isEmpty() ? 0 : first.task() + FORMER_TASKS_MAX)
+                .mapToObj(task -> instanceId(new TaskId(first.connector(), task)))
+                .filter(instance -> members.contains(instance) && !instances.contains(instance))
+                .toList();
     }
 
     /** An instance id allows few characters. */

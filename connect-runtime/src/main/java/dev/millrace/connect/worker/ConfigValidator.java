@@ -4,11 +4,11 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
-import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.OwnSettings;
 import dev.millrace.connect.worker.definition.PluginDefinition;
@@ -184,7 +184,7 @@ final class ConfigValidator {
         ProducerConfig.configNames().forEach(name -> known.add(ConnectorDefinition.PRODUCER_OVERRIDE + name));
         ConsumerConfig.configNames().forEach(name -> known.add(ConnectorDefinition.CONSUMER_OVERRIDE + name));
         AdminClientConfig.configNames().forEach(name -> known.add(ConnectorDefinition.ADMIN_OVERRIDE + name));
-        settings.addAll(clientSettings(plugin, config));
+        settings.addAll(clientSettings(config));
         int errors = settings.stream()
                 .mapToInt(setting -> setting.value().errors().size())
                 .sum();
@@ -320,7 +320,8 @@ final class ConfigValidator {
         }
         String prefix = setting + ".";
         try {
-            ConfigDef definition = PluginDefinition.of(plugins.find(type, name, setting));
+            ConfigDef definition = PluginDefinition.of(
+                    plugins.find(type, name, setting).preferVersion(config.get(prefix + PluginVersions.SETTING)));
             Map<String, String> given = ConnectorDefinition.withPrefix(prefix, config);
             given.put(ConverterConfig.TYPE_CONFIG, part);
             return SettingAnswers.settings(definition.configKeys(), definition.validateAll(given)).stream()
@@ -331,13 +332,9 @@ final class ConfigValidator {
         }
     }
 
-    private List<Setting> clientSettings(Plugin plugin, Map<String, String> config) {
-        ConnectorType type = plugin.type() == PluginType.SOURCE ? ConnectorType.SOURCE : ConnectorType.SINK;
-        Clients.Owner owner = new Clients.Owner(
-                new TaskId(config.getOrDefault(ConnectorDefinition.NAME, ""), 0),
-                type,
-                configured.connectorClass(plugin),
-                config);
+    private List<Setting> clientSettings(Map<String, String> config) {
+        Clients.Owner owner =
+                configured.owner(new TaskId(config.getOrDefault(ConnectorDefinition.NAME, ""), 0), config);
         List<Setting> settings = new ArrayList<>();
         settings.addAll(clientSettings(
                 owner, ConnectorDefinition.PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER));

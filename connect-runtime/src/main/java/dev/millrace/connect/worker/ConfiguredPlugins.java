@@ -1,11 +1,14 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,14 +45,29 @@ public final class ConfiguredPlugins {
      */
     public Plugin connector(Map<String, String> connectorConfig) {
         return plugins.find(
-                PluginType.CONNECTORS,
-                connectorConfig
-                        .getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "")
-                        .trim(),
-                ConnectorDefinition.CONNECTOR_CLASS);
+                        PluginType.CONNECTORS,
+                        connectorConfig
+                                .getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "")
+                                .trim(),
+                        ConnectorDefinition.CONNECTOR_CLASS)
+                .preferVersion(connectorConfig.get(ConnectorDefinition.CONNECTOR_VERSION));
     }
 
-    public Class<? extends Connector> connectorClass(Plugin plugin) {
+    /** Also fails without the required version, which the worker that has validated the config may have had. */
+    Plugin connectorToRun(Map<String, String> connectorConfig) {
+        return connector(connectorConfig).requireVersion(connectorConfig.get(ConnectorDefinition.CONNECTOR_VERSION));
+    }
+
+    public Clients.Owner owner(TaskId task, Map<String, String> resolved) {
+        Plugin plugin = connector(resolved);
+        return new Clients.Owner(
+                task,
+                plugin.type() == PluginType.SOURCE ? ConnectorType.SOURCE : ConnectorType.SINK,
+                connectorClass(plugin),
+                resolved);
+    }
+
+    private static Class<? extends Connector> connectorClass(Plugin plugin) {
         try {
             return Class.forName(plugin.className(), false, plugin.loader()).asSubclass(Connector.class);
         } catch (ClassNotFoundException | LinkageError e) {
@@ -83,7 +101,7 @@ public final class ConfiguredPlugins {
 
     private Converter converter(String setting, String standard, boolean isKey, Map<String, String> connectorConfig) {
         String name = connectorConfig.get(setting);
-        Plugin plugin = plugins.find(PluginType.CONVERTER, name == null ? standard : name, setting);
+        Plugin plugin = converterPlugin(PluginType.CONVERTER, setting, standard, connectorConfig);
         Converter converter = plugin.newInstance(Converter.class);
         converter.configure(
                 converterSettings(
@@ -92,11 +110,23 @@ public final class ConfiguredPlugins {
         return converter;
     }
 
+    /** A worker's file may name the version of another Kafka release's converters, so that version is only preferred. */
+    private Plugin converterPlugin(
+            PluginType type, String setting, String standard, Map<String, String> connectorConfig) {
+        String name = connectorConfig.get(setting);
+        if (name != null) {
+            return plugins.find(type, name, setting)
+                    .requireVersion(connectorConfig.get(setting + "." + PluginVersions.SETTING));
+        }
+        return plugins.find(type, standard, setting)
+                .preferVersion((String) config.withPrefix(setting + ".").get(PluginVersions.SETTING));
+    }
+
     private HeaderConverter headerConverter(Map<String, String> connectorConfig) {
         String setting = "header.converter";
         String name = connectorConfig.get(setting);
         Plugin plugin =
-                plugins.find(PluginType.HEADER_CONVERTER, name == null ? config.headerConverter() : name, setting);
+                converterPlugin(PluginType.HEADER_CONVERTER, setting, config.headerConverter(), connectorConfig);
         HeaderConverter converter = plugin.newInstance(HeaderConverter.class);
         converter.configure(converterSettings(setting, name != null, ConverterType.HEADER, connectorConfig));
         return converter;
@@ -141,6 +171,7 @@ public final class ConfiguredPlugins {
                         PluginType.TRANSFORMATION,
                         own.getOrDefault("type", ""),
                         ConnectorDefinition.TRANSFORMS + "." + alias + ".type")
+                .requireVersion(own.get(PluginVersions.SETTING))
                 .newInstance(Transformation.class);
         made.configure(own);
         return made;
@@ -151,6 +182,7 @@ public final class ConfiguredPlugins {
         String prefix = ConnectorDefinition.PREDICATES + "." + alias + ".";
         Map<String, String> own = ConnectorDefinition.withPrefix(prefix, connectorConfig);
         Predicate<R> made = plugins.find(PluginType.PREDICATE, own.getOrDefault("type", ""), prefix + "type")
+                .requireVersion(own.get(PluginVersions.SETTING))
                 .newInstance(Predicate.class);
         made.configure(own);
         return made;

@@ -388,6 +388,7 @@ public final class ConnectWorker implements AutoCloseable {
         Plugins plugins = worker().pluginRegistry();
         return types.stream()
                 .flatMap(type -> plugins.of(type).stream())
+                .flatMap(plugin -> plugin.versions().stream())
                 .map(plugin -> new PluginInfo(plugin.publicName(), plugin.type().id(), plugin.version()))
                 .toList();
     }
@@ -401,8 +402,8 @@ public final class ConnectWorker implements AutoCloseable {
     public List<ConfigValidation.Definition> pluginConfig(String plugin, String version) {
         try {
             Plugin found = worker().pluginRegistry().findAny(plugin);
-            PluginDefinition.requireListed(found, version);
-            return worker().validator().definitions(found);
+
+            return worker().validator().definitions(PluginDefinition.requireListed(found, version));
         } catch (PluginNotFoundException e) {
             throw RequestRefusedException.notFound(e.getMessage());
         } catch (ConfigException e) {

@@ -23,13 +23,13 @@ record ConnectorHost(
         Secrets secrets,
         ConfigLeases leases,
         WorkerStorage storage,
-        SourceStorage sources,
+        ConnectorStorage stores,
         Metrics registry)
         implements ConnectorThread.Host {
 
     @Override
     public Plugin plugin(Map<String, String> config) {
-        return plugins.connector(config);
+        return plugins.connectorToRun(config);
     }
 
     @Override
@@ -39,7 +39,7 @@ record ConnectorHost(
 
     @Override
     public OffsetStorageReader offsets(ConnectorPlan connector, List<AutoCloseable> held) {
-        SourceOffsets offsets = sources.offsets(connector.name(), connector.config());
+        SourceOffsets offsets = stores.offsets(connector.name(), connector.config());
         held.add(offsets);
         return offsets;
     }

@@ -3,18 +3,14 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
-import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.connect.connector.Connector;
@@ -31,22 +27,21 @@ final class OffsetRequests {
     private static final String OFFSET = "kafka_offset";
 
     private final WorkerStorage storage;
-    private final SourceStorage sources;
-    private final Admin admin;
+    private final ConnectorStorage stores;
+
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
     private final PluginCalls calls;
 
     OffsetRequests(
             WorkerStorage storage,
-            SourceStorage sources,
-            Admin admin,
+            ConnectorStorage stores,
             ConfiguredPlugins plugins,
             Secrets secrets,
             PluginCalls calls) {
         this.storage = storage;
-        this.sources = sources;
-        this.admin = admin;
+        this.stores = stores;
+
         this.plugins = plugins;
         this.secrets = secrets;
         this.calls = calls;
@@ -54,7 +49,7 @@ final class OffsetRequests {
 
     ConnectorOffsets show(String connector, Map<String, String> config) {
         if (isSink(config)) {
-            return showGroup(Clients.sinkGroup(connector, config));
+            return showGroup(committed(connector, config));
         }
 
         List<ConnectorOffsets.Entry> entries = new ArrayList<>();
@@ -65,7 +60,7 @@ final class OffsetRequests {
 
     private Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> sourceOffsets(
             String connector, Map<String, String> config) {
-        try (SourceOffsets offsets = sources.offsets(connector, config)) {
+        try (SourceOffsets offsets = stores.offsets(connector, config)) {
             return offsets.all();
         }
     }
@@ -74,9 +69,9 @@ final class OffsetRequests {
         return plugins.connector(config).type() == PluginType.SINK;
     }
 
-    private ConnectorOffsets showGroup(String group) {
+    private ConnectorOffsets showGroup(Map<TopicPartition, OffsetAndMetadata> committed) {
         List<ConnectorOffsets.Entry> entries = new ArrayList<>();
-        committed(group).forEach((partition, offset) -> {
+        committed.forEach((partition, offset) -> {
             Map<String, @Nullable Object> key = new LinkedHashMap<>();
             key.put(PARTITION, partition.partition());
             key.put(TOPIC, partition.topic());
@@ -87,16 +82,9 @@ final class OffsetRequests {
         return new ConnectorOffsets(entries);
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> committed(String group) {
-        try {
-            return Futures.get(
-                    admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
-                    "read the offsets of group " + group);
-        } catch (ConnectException e) {
-            if (e.getCause() instanceof GroupIdNotFoundException) {
-                return Map.of();
-            }
-            throw e;
+    private Map<TopicPartition, OffsetAndMetadata> committed(String connector, Map<String, String> config) {
+        try (SinkGroup group = stores.group(connector, config)) {
+            return group.committed();
         }
     }
 
@@ -121,8 +109,8 @@ final class OffsetRequests {
             String done) {
         boolean confirmed = ask(config, (plugin, resolved) -> ((SourceConnector) plugin)
                 .alterOffsets(resolved, new HashMap<>(changes)));
-        sources.fence(connector, config);
-        try (SourceOffsets offsets = sources.offsets(connector, config)) {
+        stores.fence(connector, config);
+        try (SourceOffsets offsets = stores.offsets(connector, config)) {
             offsets.write(changes);
         }
         return said(done, confirmed);
@@ -138,26 +126,8 @@ final class OffsetRequests {
             String connector, Map<String, String> config, Map<TopicPartition, @Nullable Long> changes, String done) {
         boolean confirmed = ask(
                 config, (plugin, resolved) -> ((SinkConnector) plugin).alterOffsets(resolved, new HashMap<>(changes)));
-        String group = Clients.sinkGroup(connector, config);
-        Map<TopicPartition, OffsetAndMetadata> moved = new HashMap<>();
-        changes.forEach((partition, offset) -> {
-            if (offset != null) {
-                moved.put(partition, new OffsetAndMetadata(offset));
-            }
-        });
-        List<TopicPartition> forgotten = changes.keySet().stream()
-                .filter(partition -> !moved.containsKey(partition))
-                .toList();
-        try {
-            if (!moved.isEmpty()) {
-                Futures.get(admin.alterConsumerGroupOffsets(group, moved).all(), "alter the offsets of group " + group);
-            }
-            if (!forgotten.isEmpty()) {
-                Futures.get(
-                        admin.deleteConsumerGroupOffsets(group, new HashSet<>(forgotten))
-                                .all(),
-                        "delete the offsets of group " + group);
-            }
+        try (SinkGroup group = stores.group(connector, config)) {
+            group.alter(changes);
         } catch (ConnectException e) {
             if (e.getCause() instanceof UnknownMemberIdException || e.getCause() instanceof GroupNotEmptyException) {
                 throw new RequestRefusedException(
@@ -211,10 +181,10 @@ final class OffsetRequests {
     String reset(String connector, Map<String, String> config) {
         if (isSink(config)) {
             Map<TopicPartition, @Nullable Long> all = new LinkedHashMap<>();
-            committed(Clients.sinkGroup(connector, config)).keySet().forEach(partition -> all.put(partition, null));
+            committed(connector, config).keySet().forEach(partition -> all.put(partition, null));
             return changeSink(connector, config, all, "reset");
         }
-        sources.fence(connector, config);
+        stores.fence(connector, config);
         Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> all = new LinkedHashMap<>();
         sourceOffsets(connector, config).keySet().forEach(partition -> all.put(partition, null));
         return changeSource(connector, config, all, "reset");

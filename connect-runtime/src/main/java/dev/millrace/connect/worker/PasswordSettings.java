@@ -74,15 +74,12 @@ final class PasswordSettings {
         // Not computeIfAbsent, whose lock a hanging plugin would hold.
         Set<String> names = byClassName.get(plugin.className());
         if (names == null) {
-            names =
-                    calls
-                            .call(plugin, "config", Map.of(), () -> PluginDefinition.of(plugin))
-                            .configKeys()
-                            .values()
-                            .stream()
-                            .filter(key -> key.type == ConfigDef.Type.PASSWORD)
-                            .map(key -> key.name)
-                            .collect(Collectors.toUnmodifiableSet());
+            names = plugin.versions().stream()
+                    .map(version -> calls.call(version, "config", Map.of(), () -> PluginDefinition.of(version)))
+                    .flatMap(definition -> definition.configKeys().values().stream())
+                    .filter(key -> key.type == ConfigDef.Type.PASSWORD)
+                    .map(key -> key.name)
+                    .collect(Collectors.toUnmodifiableSet());
             byClassName.put(plugin.className(), names);
         }
         return names;

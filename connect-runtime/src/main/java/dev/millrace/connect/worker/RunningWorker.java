@@ -55,7 +55,7 @@ public final class RunningWorker implements AutoCloseable {
     private final WorkerGroup group;
     private final StatusPublisher publisher;
     private final StatusView statuses;
-    private final SourceStorage sources;
+    private final ConnectorStorage stores;
     private final Reconciler reconciler;
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
@@ -95,8 +95,8 @@ public final class RunningWorker implements AutoCloseable {
         this.committer = new OffsetCommitter(config.offsetFlushIntervalMs());
         this.metrics = new Metrics();
         this.validator = new ConfigValidator(config, registry, plugins, secrets, clients);
-        this.sources = new SourceStorage(config, storage, clients, admin, plugins, secrets);
-        this.offsetRequests = new OffsetRequests(storage, sources, admin, plugins, secrets, new PluginCalls(config));
+        this.stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
+        this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         TaskFactory parts =
                 new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, clock);
         this.group = config.group().enabled()
@@ -106,7 +106,7 @@ public final class RunningWorker implements AutoCloseable {
         this.publisher = new StatusPublisher(
                 config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
         this.statuses = new StatusView(storage, group, config.workerId(), clock);
-        var host = new ConnectorHost(plugins, secrets, leases, storage, sources, metrics);
+        var host = new ConnectorHost(plugins, secrets, leases, storage, stores, metrics);
         this.reconciler = new Reconciler(
                 storage.plan(),
                 group,
@@ -223,10 +223,6 @@ public final class RunningWorker implements AutoCloseable {
 
     StatusView statuses() {
         return statuses;
-    }
-
-    SourceStorage sources() {
-        return sources;
     }
 
     /** Waits until no worker runs a task of a stopped connector. A task that is still stopping would commit its offsets. */

@@ -3,7 +3,6 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.task.AtLeastOnceDelivery;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.ErrorHandler;
@@ -24,7 +23,6 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
-import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
@@ -117,15 +115,18 @@ final class TaskFactory implements TaskThread.Parts {
         Map<String, String> connectorConfig =
                 leases.resolve(task.plan(), task.plan().config());
         Map<String, String> taskConfig = leases.resolve(task.plan(), task.config());
-        Plugin plugin = plugins.connector(connectorConfig);
+        Plugin plugin = plugins.connectorToRun(connectorConfig);
         Thread.currentThread().setContextClassLoader(plugin.loader());
         Task instance = plugins.newTask(taskConfig, plugin);
-        ConnectorType type = plugin.type() == PluginType.SOURCE ? ConnectorType.SOURCE : ConnectorType.SINK;
-        Clients.Owner owner = new Clients.Owner(task.id(), type, plugins.connectorClass(plugin), connectorConfig);
+        Clients.Owner owner = plugins.owner(task.id(), connectorConfig);
         if (instance instanceof SourceTask source) {
             return source(source, taskConfig, owner, thread, held);
         }
         if (instance instanceof SinkTask sink) {
+            if (task.id().task() == 0) {
+                var unused = held(held, new SinkGroup(clients, admin, owner))
+                        .removeTasksFrom(task.plan().taskConfigs().size());
+            }
             return sink(sink, taskConfig, owner, thread, held);
         }
         throw new ConnectException(instance.getClass().getName() + " is neither a source nor a sink task");

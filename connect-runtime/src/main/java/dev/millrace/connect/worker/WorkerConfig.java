@@ -232,10 +232,7 @@ public final class WorkerConfig {
             "metrics.sample.window.ms",
             "metrics.num.samples",
             "metrics.recording.level",
-            "metric.reporters",
-            "key.converter.plugin.version",
-            "value.converter.plugin.version",
-            "header.converter.plugin.version");
+            "metric.reporters");
 
     private static final List<String> PREFIXES = List.of(
             "producer.",

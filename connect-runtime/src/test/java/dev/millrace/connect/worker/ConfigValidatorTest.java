@@ -153,6 +153,6 @@ class ConfigValidatorTest {
                 .singleElement()
                 .extracting(JsonNode::textValue)
                 .asString()
-                .contains("the worker has version 4.5.6");
+                .contains("The worker has version 4.5.6");
     }
 }

@@ -62,8 +62,7 @@ class OffsetRequestsTest {
             var clients = new Clients(worker, new AllConnectorClientConfigOverridePolicy());
             var requests = new OffsetRequests(
                     storage,
-                    new SourceStorage(worker, storage, clients, NO_ADMIN, plugins, secrets),
-                    NO_ADMIN,
+                    new ConnectorStorage(worker, storage, clients, NO_ADMIN, plugins, secrets),
                     plugins,
                     secrets,
                     new PluginCalls(worker));

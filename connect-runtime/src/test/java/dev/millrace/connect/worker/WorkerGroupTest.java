@@ -7,11 +7,15 @@ import static org.awaitility.Awaitility.await;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.doubles.CountingSourceConnector;
+import dev.millrace.connect.doubles.MemorySinkTask;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -207,6 +211,46 @@ class WorkerGroupTest {
             other.abortTransaction();
 
             assertThat(read.join()).containsEntry("next", 7L);
+        }
+    }
+
+    @Test
+    void a_sink_takes_the_partitions_of_a_dead_task_whose_number_is_gone() {
+        first.put("numbers", counting("numbers", Map.of()));
+        awaitOffsets("numbers", 100L);
+        Map<String, String> sink = Map.of("connector.class", "MemorySink", "topics", "numbers", "memory", "shrunk");
+        leaveDeadConsumer(new TaskId("shrunk", 3), sink);
+
+        first.put("shrunk", sink);
+
+        eventually(() -> assertThat(MemorySinkTask.received("shrunk")).hasSize(100));
+    }
+
+    @Test
+    void offsets_of_a_stopped_sink_change_despite_a_dead_task() {
+        Map<String, String> sink =
+                Map.of("connector.class", "MemorySink", "topics", "connect-configs", "memory", "moved");
+        first.create("moved", sink, TargetState.STOPPED);
+        leaveDeadConsumer(new TaskId("moved", 0), sink);
+        var wanted = new ConnectorOffsets(List.of(new ConnectorOffsets.Entry(
+                Map.of("kafka_topic", "connect-configs", "kafka_partition", 0), Map.of("kafka_offset", 1L))));
+
+        first.alterOffsets("moved", wanted);
+
+        assertThat(first.offsets("moved")).isEqualTo(wanted);
+    }
+
+    /** A static member stays in its group when it closes. */
+    private static void leaveDeadConsumer(TaskId task, Map<String, String> sink) {
+        Map<String, Object> settings = first.worker()
+                .clients()
+                .sinkConsumerSettings(first.worker().plugins().owner(task, sink));
+        settings.putAll(Map.of("session.timeout.ms", 600_000, "fetch.max.wait.ms", 10));
+        try (var dead = ClientFactory.consumer(settings)) {
+            dead.subscribe(List.of(sink.get("topics")));
+            while (dead.assignment().isEmpty()) {
+                dead.poll(Duration.ofMillis(50));
+            }
         }
     }
 

@@ -2,8 +2,6 @@ package dev.millrace.connect.worker.deadletter;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.task.SourceLetters;
@@ -71,12 +69,7 @@ final class ConnectorQueue implements AutoCloseable {
             throw RequestRefusedException.badRequest("Connector " + connector
                     + " has no dead letter queue: set errors.tolerance=all and " + ConnectorDefinition.DLQ_TOPIC);
         }
-        Plugin plugin = worker.plugins().connector(config);
-        owner = new Clients.Owner(
-                new TaskId(connector, 0),
-                plugin.type() == PluginType.SOURCE ? ConnectorType.SOURCE : ConnectorType.SINK,
-                worker.plugins().connectorClass(plugin),
-                config);
+        owner = worker.plugins().owner(new TaskId(connector, 0), config);
         settings = DeadLetterSettings.of(config);
         replayTopic = ReplayRecords.topic(connect.settings().groupId(), connector);
         admin = worker.clients().targetAdmin(owner);

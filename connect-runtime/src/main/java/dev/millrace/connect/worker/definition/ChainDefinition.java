@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.definition;
 
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Width;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +27,14 @@ final class ChainDefinition {
             String prefix = ConnectorDefinition.TRANSFORMS + "." + alias + ".";
             SettingGroup group = new SettingGroup("Transforms: " + alias, 0);
             addType(named, prefix, group, PluginType.TRANSFORMATION, "Transformation", config);
-            if (!embed(definition, prefix, group, plugins, PluginType.TRANSFORMATION, config.get(prefix + "type"))) {
+            if (!embed(definition, prefix, group, plugins, PluginType.TRANSFORMATION, config)) {
                 continue;
             }
             // A transformation such as Nested names another one.
             for (String inner = prefix + "transform.";
                     definition.names().contains(inner + "type");
                     inner += "transform.") {
-                embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config.get(inner + "type"));
+                embed(definition, inner, group, plugins, PluginType.TRANSFORMATION, config);
             }
             group.add(
                     definition,
@@ -61,7 +61,7 @@ final class ChainDefinition {
             String prefix = ConnectorDefinition.PREDICATES + "." + alias + ".";
             SettingGroup group = new SettingGroup("Predicates: " + alias, 0);
             addType(named, prefix, group, PluginType.PREDICATE, "Predicate", config);
-            embed(definition, prefix, group, plugins, PluginType.PREDICATE, config.get(prefix + "type"));
+            embed(definition, prefix, group, plugins, PluginType.PREDICATE, config);
         }
     }
 
@@ -82,7 +82,7 @@ final class ChainDefinition {
                         Importance.HIGH, Width.LONG, title + " type for " + alias, "The plugin."));
         named.addVersion(
                 group,
-                prefix + "plugin.version",
+                prefix + PluginVersions.SETTING,
                 List.of(type),
                 config.get(prefix + "type"),
                 new PluginSettings.Presentation(
@@ -101,12 +101,14 @@ final class ChainDefinition {
             SettingGroup group,
             Plugins plugins,
             PluginType type,
-            @Nullable String name) {
+            Map<String, String> config) {
+        String name = config.get(prefix + "type");
         if (name == null) {
             return false;
         }
         try {
-            Plugin plugin = plugins.find(type, name, prefix + "type");
+            Plugin plugin = plugins.find(type, name, prefix + "type")
+                    .preferVersion(config.get(prefix + PluginVersions.SETTING));
             group.embed(definition, prefix, PluginDefinition.of(plugin));
             return true;
         } catch (ConnectException e) {

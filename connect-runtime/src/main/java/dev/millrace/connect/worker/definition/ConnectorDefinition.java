@@ -22,6 +22,7 @@ public final class ConnectorDefinition {
 
     public static final String NAME = "name";
     public static final String CONNECTOR_CLASS = "connector.class";
+    public static final String CONNECTOR_VERSION = "connector.plugin.version";
     public static final String RELOAD_ACTION = "config.action.reload";
     public static final String TASKS_MAX = "tasks.max";
     public static final String TASKS_MAX_ENFORCE = "tasks.max.enforce";
@@ -97,7 +98,7 @@ public final class ConnectorDefinition {
                 "The plugin: its class, or an alias such as the class's simple name, with or without the ending Connector.");
         named.addVersion(
                 common,
-                "connector.plugin.version",
+                CONNECTOR_VERSION,
                 List.of(plugin.type()),
                 plugin.className(),
                 new PluginSettings.Presentation(

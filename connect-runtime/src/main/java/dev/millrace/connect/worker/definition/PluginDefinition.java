@@ -1,10 +1,9 @@
 package dev.millrace.connect.worker.definition;
 
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
-import dev.millrace.connect.plugin.PluginVersions;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Connector;
@@ -29,16 +28,16 @@ public final class PluginDefinition {
 
     private PluginDefinition() {}
 
-    /** Throws a {@link ConfigException} for a plugin of another type or version. */
-    public static void requireListed(Plugin plugin, String requirement) {
+    /** Returns the required version. Throws a {@link ConfigException} if there is none, or for a type that is not listed. */
+    public static Plugin requireListed(Plugin plugin, String requirement) {
         if (!LISTED.contains(plugin.type())) {
             throw new ConfigException(plugin.className() + " is a "
                     + plugin.type().title() + ": name a connector, converter, transformation or predicate");
         }
-        String version = Objects.requireNonNullElse(plugin.version(), "undefined");
-        if (!PluginVersions.matches(version, requirement)) {
-            throw new ConfigException(
-                    "The worker has version " + version + " of " + plugin.className() + ", not " + requirement);
+        try {
+            return plugin.requireVersion(requirement);
+        } catch (PluginNotFoundException e) {
+            throw new ConfigException(e.getMessage());
         }
     }
 

@@ -3,7 +3,6 @@ package dev.millrace.connect.worker.definition;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
-import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Defines the settings that name a plugin, with the available plugins as recommended values, and the setting for the
- * plugin's version (KIP-891). A worker has one version of each plugin; requiring another one is an error.
+ * plugin's version (KIP-891). Requiring a version that is not installed is an error.
  */
 final class PluginSettings {
 
@@ -69,29 +68,32 @@ final class PluginSettings {
      * @param plugin the name that the config or the worker gives; null for none
      */
     void addVersion(SettingGroup group, String key, List<PluginType> types, @Nullable String plugin, Presentation as) {
-        String version = plugin == null ? null : version(types, plugin);
+        Plugin found = plugin == null ? null : find(types, plugin);
         group.add(
                 definition,
                 key,
                 ConfigDef.Type.STRING,
-                version,
+                found == null ? null : found.version(),
                 ConfigDef.LambdaValidator.with(
-                        (name, value) -> {
-                            if (version != null
-                                    && value != null
-                                    && !PluginVersions.matches(version, value.toString())) {
-                                throw new ConfigException(
-                                        name, value, "the worker has version " + version + " of " + plugin);
-                            }
-                        },
+                        (name, value) -> checkVersion(found, name, value),
                         () -> "a version, or a range such as [1.2,2.0)"),
                 as,
-                new Choice(version == null ? List.of() : List.of(version), false));
+                new Choice(found == null ? List.of() : found.versionNames(), false));
     }
 
-    private @Nullable String version(List<PluginType> types, String plugin) {
+    private static void checkVersion(@Nullable Plugin plugin, String setting, @Nullable Object requirement) {
         try {
-            return plugins.find(types, plugin, "").version();
+            if (plugin != null && requirement != null) {
+                plugin.requireVersion(requirement.toString());
+            }
+        } catch (PluginNotFoundException e) {
+            throw new ConfigException(setting, requirement, e.getMessage());
+        }
+    }
+
+    private @Nullable Plugin find(List<PluginType> types, String plugin) {
+        try {
+            return plugins.find(types, plugin, "");
         } catch (PluginNotFoundException e) {
             return null; // Reported at the setting that names the plugin.
         }

@@ -4,10 +4,8 @@ import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
-import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.List;
@@ -33,12 +31,8 @@ final class SinkPartitions {
             throw RequestRefusedException.badRequest("Connector " + name + " is a source, and reads no topic");
         }
         Map<String, String> config = worker.secrets().resolve(stored);
-        Map<String, Object> settings = worker.clients()
-                .sinkConsumerSettings(new Clients.Owner(
-                        new TaskId(name, 0),
-                        ConnectorType.SINK,
-                        worker.plugins().connectorClass(plugin),
-                        config));
+        Map<String, Object> settings =
+                worker.clients().sinkConsumerSettings(worker.plugins().owner(new TaskId(name, 0), config));
         String reset = String.valueOf(settings.get(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG));
         try (Consumer<byte[], byte[]> consumer = RecordClients.reader(settings)) {
             List<TopicPartition> partitions = subscribed(consumer, config);

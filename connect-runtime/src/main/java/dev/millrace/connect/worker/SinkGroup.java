@@ -1,0 +1,115 @@
+package dev.millrace.connect.worker;
+
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.storage.Futures;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The consumer group of a sink, reached with the connector's own admin settings. Any thread. */
+final class SinkGroup implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SinkGroup.class);
+
+    private final Clients clients;
+    private final String connector;
+    private final String id;
+    private final boolean ownsAdmin;
+    private final Admin admin;
+
+    SinkGroup(Clients clients, Admin shared, Clients.Owner owner) {
+        this.clients = clients;
+        this.connector = owner.task().connector();
+        this.id = Clients.sinkGroup(connector, owner.config());
+        this.ownsAdmin = Clients.overridesAdmin(owner.config());
+        this.admin = ownsAdmin ? clients.admin(owner) : shared;
+    }
+
+    Map<TopicPartition, OffsetAndMetadata> committed() {
+        try {
+            return Futures.get(
+                    admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata(),
+                    "read the offsets of group " + id);
+        } catch (ConnectException e) {
+            if (e.getCause() instanceof GroupIdNotFoundException) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Sets the offsets of a stopped sink; null removes one. */
+    void alter(Map<TopicPartition, @Nullable Long> changes) {
+        Map<TopicPartition, OffsetAndMetadata> moved = new HashMap<>();
+        Set<TopicPartition> removed = new HashSet<>();
+        changes.forEach((partition, offset) -> {
+            if (offset == null) {
+                removed.add(partition);
+            } else {
+                moved.put(partition, new OffsetAndMetadata(offset));
+            }
+        });
+        Futures.get(removeTasksFrom(0), "look up group " + id);
+        if (!moved.isEmpty()) {
+            Futures.get(admin.alterConsumerGroupOffsets(id, moved).all(), "alter the offsets of group " + id);
+        }
+        if (!removed.isEmpty()) {
+            Futures.get(admin.deleteConsumerGroupOffsets(id, removed).all(), "delete the offsets of group " + id);
+        }
+    }
+
+    /**
+     * Removes the consumers that lost workers have left behind, for tasks from this number on. No successor replaces them.
+     * Never fails: they also leave when their sessions end.
+     */
+    CompletableFuture<?> removeTasksFrom(int task) {
+        return admin.describeConsumerGroups(Set.of(id))
+                .all()
+                .toCompletionStage()
+                .thenCompose(groups -> remove(clients.instancesFrom(
+                        new TaskId(connector, task),
+                        groups.values().stream()
+                                .flatMap(group -> group.members().stream())
+                                .flatMap(member -> member.groupInstanceId().stream())
+                                .collect(Collectors.toSet()))))
+                .exceptionally(error -> {
+                    LOG.debug("Former tasks stay in their group: group={} error={}", id, error.toString());
+                    return null;
+                })
+                .toCompletableFuture();
+    }
+
+    private CompletableFuture<Void> remove(List<String> instances) {
+        if (instances.isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        LOG.info("Removing the consumers of former tasks: group={} instances={}", id, instances);
+        var members = new RemoveMembersFromConsumerGroupOptions(
+                instances.stream().map(MemberToRemove::new).toList());
+        return admin.removeMembersFromConsumerGroup(id, members)
+                .all()
+                .toCompletionStage()
+                .toCompletableFuture();
+    }
+
+    @Override
+    public void close() {
+        if (ownsAdmin) {
+            admin.close(Duration.ZERO);
+        }
+    }
+}
