@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -76,6 +77,7 @@ public final class JdbcSinkTask extends SinkTask {
         if (task.offsets() == null) {
             return;
         }
+        endIdleTransactions(task);
         for (TopicPartition partition : partitions) {
             task.database().attempt(FAILED, () -> task.progress().open(partition));
             Mark mark = task.progress().mark(partition);
@@ -104,17 +106,18 @@ public final class JdbcSinkTask extends SinkTask {
             return;
         }
         Running task = running();
+        long startNs = System.nanoTime();
         try {
             task.writer().write(records);
             startOver(task);
             failures = 0;
         } catch (JdbiException e) {
             task.writer().forget();
-            retry(task, records, e);
+            retry(task, records, e, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
         }
     }
 
-    private void retry(Running task, Collection<SinkRecord> records, JdbiException failure) {
+    private void retry(Running task, Collection<SinkRecord> records, JdbiException failure, long tookMs) {
         Database database = task.database();
         if (!database.isTransient(failure)) {
             throw database.failed(FAILED, failure);
@@ -127,7 +130,9 @@ public final class JdbcSinkTask extends SinkTask {
         boolean unlocked = reload(task, records) && endIdleTransactions(task);
         String reason = database.explain(failure);
         LOG.warn("tries again: failures={} error={}", failures, reason);
-        context.timeout(unlocked ? 1 : task.config().retryBackoffMs());
+        // Another task may have ended the transaction that this one has waited for.
+        boolean waited = failures == 1 && tookMs >= task.config().retryBackoffMs();
+        context.timeout(unlocked || waited ? 1 : task.config().retryBackoffMs());
         throw new RetriableException(reason, database.shown(failure));
     }
 

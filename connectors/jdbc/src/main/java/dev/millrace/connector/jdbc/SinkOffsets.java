@@ -176,10 +176,18 @@ final class SinkOffsets {
 
     /** Rolls back the transactions of lost workers, which lock their marks. Returns whether there was one. */
     boolean endIdleTransactions() {
-        int timeoutMs = config.idleTimeoutMs();
-        return timeoutMs > 0
-                && database.<Boolean>call(
-                        handle -> dialect.endIdleTransactions(handle.getConnection(), table, timeoutMs));
+        String query = dialect.endIdleTransactions();
+        if (query == null || config.idleTimeoutMs() == 0) {
+            return false;
+        }
+        List<String> parts = table.parts();
+        return !database.call(handle -> handle.createQuery(query)
+                        .bind(0, parts.size() > 1 ? parts.get(parts.size() - 2) : null)
+                        .bind(1, table.table())
+                        .bind(2, config.idleTimeoutMs())
+                        .mapTo(Boolean.class)
+                        .list())
+                .isEmpty();
     }
 
     /** Sets offsets on request; null removes the partition's. */

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sql;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -76,12 +75,11 @@ public interface Dialect {
     }
 
     /**
-     * Ends the sessions that have written to a table and stay idle in their transaction, where the server has no such limit.
-     *
-     * @return whether there was one
+     * Returns a query that ends the sessions that stay idle in a transaction on a table, with a row for each; null if the
+     * database needs or has none. Its parameters are the schema or null, the table, and the idle time in milliseconds.
      */
-    default boolean endIdleTransactions(Connection connection, TableName table, int timeoutMs) throws SQLException {
-        return false;
+    default @Nullable String endIdleTransactions() {
+        return null;
     }
 
     /** Returns the URL without the part that may contain a password. */

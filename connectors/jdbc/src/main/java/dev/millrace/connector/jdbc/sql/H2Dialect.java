@@ -1,9 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -82,20 +79,13 @@ public final class H2Dialect implements Dialect {
 
     /** Only an administrator sees the sessions of others. */
     @Override
-    public boolean endIdleTransactions(Connection connection, TableName table, int timeoutMs) throws SQLException {
-        List<String> parts = table.parts();
-        try (PreparedStatement abort = connection.prepareStatement("""
+    public String endIdleTransactions() {
+        return """
                 SELECT ABORT_SESSION(S.SESSION_ID)
                 FROM INFORMATION_SCHEMA.SESSIONS S JOIN INFORMATION_SCHEMA.LOCKS L ON L.SESSION_ID = S.SESSION_ID
-                WHERE L.TABLE_SCHEMA = ? AND L.TABLE_NAME = ? AND UPPER(S.USER_NAME) = UPPER(CURRENT_USER)
-                AND S.CONTAINS_UNCOMMITTED AND S.SLEEP_SINCE <= DATEADD(MILLISECOND, -CAST(? AS INT), CURRENT_TIMESTAMP)""")) {
-            abort.setString(1, parts.size() > 1 ? parts.get(parts.size() - 2) : connection.getSchema());
-            abort.setString(2, table.table());
-            abort.setInt(3, timeoutMs);
-            try (ResultSet ended = abort.executeQuery()) {
-                return ended.next();
-            }
-        }
+                WHERE L.TABLE_SCHEMA = COALESCE(?, CURRENT_SCHEMA)
+                AND L.TABLE_NAME = ? AND UPPER(S.USER_NAME) = UPPER(CURRENT_USER)
+                AND S.CONTAINS_UNCOMMITTED AND S.SLEEP_SINCE <= DATEADD(MILLISECOND, -CAST(? AS INT), CURRENT_TIMESTAMP)""";
     }
 
     @Override
