@@ -130,7 +130,10 @@ final class ConnectProcesses implements AutoCloseable {
 
     void deploy(int id, OrderTables tables) throws Exception {
         awaitHealth(id, "\"healthy\"");
-        put(id, "orders", OrderTables.source(3, "unlimited", Integer.toString(OrderTables.RATE)));
+        put(
+                id,
+                "orders",
+                OrderTables.source(OrderTables.SOURCE_TASKS, "unlimited", Integer.toString(OrderTables.RATE)));
         for (String table : OrderTables.TABLES) {
             put(id, table, tables.sink(table));
         }

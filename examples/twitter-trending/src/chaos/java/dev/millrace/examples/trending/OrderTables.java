@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import org.h2.tools.Server;
 
@@ -19,6 +21,7 @@ import org.h2.tools.Server;
 final class OrderTables implements AutoCloseable {
     static final List<String> TABLES = List.of("BOOKED", "ARCHIVED");
     static final int RATE = 200;
+    static final int SOURCE_TASKS = 3;
 
     private static final int SHARDS = 6;
     private static final int PARTITIONS = 3;
@@ -28,10 +31,13 @@ final class OrderTables implements AutoCloseable {
     private final Server server = Server.createTcpServer("-tcpPort", "0").start();
     private final Map<String, Long> lastRows = new HashMap<>();
 
-    /** The last arrival per table, shard and partition. The stall of any single task shows in one of these lanes. */
-    private final Map<String, Long> arrivalsNs = new HashMap<>();
+    private final Map<Lane, Long> arrivalsNs = new HashMap<>();
+    private int sourceTasks = SOURCE_TASKS;
 
     private long stallNsMax;
+
+    /** The way of records from a shard or a task of the source to a table. The stall of any single task shows in a lane. */
+    private record Lane(String table, long origin, int partition) {}
 
     OrderTables() throws SQLException {
         for (String table : TABLES) {
@@ -101,6 +107,17 @@ final class OrderTables implements AutoCloseable {
         watchUntil(() -> System.nanoTime() > endNs);
     }
 
+    /** Changes the number of the source's tasks. The future completes with the worker's answer. */
+    Future<?> resize(ConnectProcesses processes, int worker, int tasks) {
+        sourceTasks = tasks;
+        var request = new FutureTask<>(() -> {
+            processes.put(worker, "orders", source(tasks, "unlimited", Integer.toString(RATE)));
+            return tasks;
+        });
+        new Thread(request, "resize").start();
+        return request;
+    }
+
     /** Waits for a new row in every lane. */
     void awaitProgress() throws SQLException {
         sample();
@@ -111,14 +128,19 @@ final class OrderTables implements AutoCloseable {
 
     private void sample() throws SQLException {
         long nowNs = System.nanoTime();
-        arrivalsNs.values().forEach(arrivalNs -> stallNsMax = Math.max(stallNsMax, nowNs - arrivalNs));
+        // A task writes its shards in the order of their ids, so a shard that is ahead waits for the others.
+        Map<Lane, Long> byTask = new HashMap<>();
+        arrivalsNs.forEach((lane, arrivalNs) -> byTask.merge(
+                new Lane(lane.table(), lane.origin() % sourceTasks, lane.partition()), arrivalNs, Math::max));
+        byTask.values().forEach(arrivalNs -> stallNsMax = Math.max(stallNsMax, nowNs - arrivalNs));
+
         for (String table : TABLES) {
             try (var query = connection.createStatement();
                     var rows = query.executeQuery("SELECT _ROWID_, ID, PART FROM " + table + " WHERE _ROWID_ > "
                             + lastRows.getOrDefault(table, 0L))) {
                 while (rows.next()) {
                     lastRows.merge(table, rows.getLong(1), Math::max);
-                    arrivalsNs.put(table + "/" + rows.getLong(2) % SHARDS + "/" + rows.getInt(3), nowNs);
+                    arrivalsNs.put(new Lane(table, (rows.getLong(2) - 1) % SHARDS, rows.getInt(3)), nowNs);
                 }
             }
         }
@@ -127,6 +149,7 @@ final class OrderTables implements AutoCloseable {
     /** Returns the longest time without a row in any lane since the last call. */
     double takeStallSecondsMax() {
         double seconds = stallNsMax / 1e9;
+
         stallNsMax = 0;
         return seconds;
     }

@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -37,19 +39,16 @@ class WorkerFailoverIT {
             for (int round = 0; round < Duration.ofMinutes(MINUTES).dividedBy(ROUND); round++) {
                 int id = round % WORKERS;
                 boolean kills = round % 2 == 0;
-                Duration absence = Duration.ofMillis(random.nextLong(kills ? 0 : 5_000, 12_000));
+                Duration absence = Duration.ofMillis(random.nextLong(kills ? 0 : 5_000, kills ? 12_000 : 19_000));
                 if (kills) {
                     processes.kill(id);
                 } else {
                     processes.signal(id, "STOP");
                 }
-                if (round % 5 == 3) {
-                    // Input moves between the tasks while a former one may still wake up.
-                    processes.put(
-                            (id + 1) % WORKERS,
-                            "orders",
-                            OrderTables.source(random.nextInt(2, 7), "unlimited", Integer.toString(OrderTables.RATE)));
-                }
+                // Input moves between the tasks while a former one may still wake up.
+                Future<?> resized = round % 5 == 3
+                        ? tables.resize(processes, (id + 1) % WORKERS, random.nextInt(2, 7))
+                        : CompletableFuture.allOf();
                 tables.watch(absence);
                 if (kills) {
                     processes.startMillrace(id);
@@ -57,6 +56,8 @@ class WorkerFailoverIT {
                     processes.signal(id, "CONT");
                 }
                 tables.watch(ROUND.minus(absence));
+                tables.watchUntil(resized::isDone);
+                resized.get();
                 System.out.printf(
                         "%tT worker %d %s for %d s: %.1f s without progress%n",
                         System.currentTimeMillis(),
@@ -89,10 +90,7 @@ class WorkerFailoverIT {
                 System.out.printf(
                         "Kafka Connect %s: %.1f s without progress%n",
                         kills ? "killed" : "stopped", tables.takeStallSecondsMax());
-                processes.put(
-                        1,
-                        "orders",
-                        OrderTables.source(kills ? 3 : 2, "unlimited", Integer.toString(OrderTables.RATE)));
+                tables.resize(processes, 1, kills ? 3 : 2).get();
                 tables.watch(Duration.ofSeconds(5));
 
                 end.accept(1);

@@ -3,7 +3,7 @@ package dev.millrace.examples.trending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.connect.worker.DeadLetterRequests;
+import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
