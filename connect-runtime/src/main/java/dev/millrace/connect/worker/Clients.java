@@ -50,6 +50,9 @@ public final class Clients {
     /** An instance id is a hash, so the numbers of former tasks are tried. */
     private static final int FORMER_TASKS_MAX = 1_000;
 
+    /** A moved sink task gets its partitions only after the next heartbeat of each other task. */
+    private static final int SINK_HEARTBEAT_MS = 1_000;
+
     private static final String BOOTSTRAP = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
 
     private final WorkerConfig config;
@@ -252,6 +255,7 @@ public final class Clients {
         if (!"consumer".equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)))) {
             // The consumer protocol refuses an instance whose predecessor has not left (UNRELEASED_INSTANCE_ID).
             settings.putIfAbsent(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, instanceId(owner.task()));
+            settings.putIfAbsent(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, SINK_HEARTBEAT_MS);
         }
         return settings;
     }
