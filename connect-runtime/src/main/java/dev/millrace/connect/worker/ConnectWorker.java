@@ -280,7 +280,12 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the status with lag, throughput and the history of failures. */
     public StatusDetails statusDetails(String name) {
         ConnectorPlan plan = plan(name);
-        return worker().statuses().details(plan, type(plan.config()));
+        StatusDetails details = worker().statuses().details(plan, type(plan.config()));
+        Long measured = details.measuredLag();
+        return details.withLag(
+                measured == null && details.type() == ConnectorType.SINK
+                        ? worker().offsetRequests().committedLag(name, plan.config())
+                        : measured);
     }
 
     public ConnectorStatus.Task status(TaskId id) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -18,10 +19,13 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.source.SourceConnector;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads, alters and resets the offsets of connectors (KIP-875). Callers check that the connector is stopped. */
 final class OffsetRequests {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetRequests.class);
     private static final String TOPIC = "kafka_topic";
     private static final String PARTITION = "kafka_partition";
     private static final String OFFSET = "kafka_offset";
@@ -62,6 +66,17 @@ final class OffsetRequests {
             String connector, Map<String, String> config) {
         try (SourceOffsets offsets = stores.offsets(connector, config)) {
             return offsets.all();
+        }
+    }
+
+    /** Returns a sink's lag by its commits; null if it can't be read. The status must be answered all the same. */
+    @Nullable
+    Long committedLag(String connector, Map<String, String> config) {
+        try (SinkGroup group = stores.group(connector, config)) {
+            return group.lag();
+        } catch (KafkaException e) {
+            LOG.debug("The lag is unknown: connector={} error={}", connector, e.toString());
+            return null;
         }
     }
 

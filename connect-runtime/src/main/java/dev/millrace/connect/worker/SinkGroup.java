@@ -1,6 +1,8 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.client.GroupLag;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.Futures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberToRemove;
@@ -25,7 +30,10 @@ import org.slf4j.LoggerFactory;
 final class SinkGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SinkGroup.class);
 
+    private static final long LAG_TIMEOUT_MS = 1_000;
+
     private final Clients clients;
+    private final Map<String, String> config;
     private final String connector;
     private final String id;
     private final boolean ownsAdmin;
@@ -33,6 +41,7 @@ final class SinkGroup implements AutoCloseable {
 
     SinkGroup(Clients clients, Admin shared, Clients.Owner owner) {
         this.clients = clients;
+        this.config = owner.config();
         this.connector = owner.task().connector();
         this.id = Clients.sinkGroup(connector, owner.config());
         this.ownsAdmin = Clients.overridesAdmin(owner.config());
@@ -50,6 +59,17 @@ final class SinkGroup implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Returns the offsets after the last commit. Fails quickly without the brokers. */
+    long lag() {
+        String regex = config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim();
+        Predicate<String> topics = regex.isEmpty()
+                ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains
+                : Pattern.compile(regex).asMatchPredicate();
+        return Futures.get(
+                new GroupLag(admin, id).in(topics).orTimeout(LAG_TIMEOUT_MS, TimeUnit.MILLISECONDS),
+                "read the lag of group " + id);
     }
 
     /** Sets the offsets of a stopped sink; null removes one. */

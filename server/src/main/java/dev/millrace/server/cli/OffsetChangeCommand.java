@@ -40,7 +40,10 @@ abstract class OffsetChangeCommand extends RestCommand {
         boolean dryRun = invocation.has("dry-run");
         OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
         List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
-        lines.addAll(dryRun ? List.of("dry run: nothing is changed") : report.notes());
+        lines.addAll(report.notes());
+        if (dryRun) {
+            lines.add("dry run: nothing is changed");
+        }
         report.connectors().forEach(connector -> lines.addAll(connector.lines()));
         report.errors().forEach(error -> lines.add("error: " + error));
         return new Result(

@@ -22,17 +22,23 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
             return id == null ? "connector" : "task " + id;
         }
 
-        /** Returns the first line of the trace and its last cause. */
+        /** Returns the first line of the trace and its last cause, unless that repeats it. */
         public String error() {
             List<String> lines = Objects.requireNonNullElse(trace, "").lines().toList();
             String first = lines.isEmpty() ? "" : lines.get(0);
-            return first
+            return plain(first
                     + lines.stream()
                             .filter(line -> line.startsWith("Caused by: "))
                             .reduce((outer, inner) -> inner)
+                            .filter(cause -> !first.contains(cause.replaceFirst("^Caused by: (\\S+: )?", "")))
                             .map(cause -> " " + cause)
-                            .orElse("");
+                            .orElse(""));
         }
+    }
+
+    /** Removes the name of the exception that wraps most errors of connectors. */
+    public static String plain(String error) {
+        return error.replace("org.apache.kafka.connect.errors.ConnectException: ", "");
     }
 
     public List<Part> parts() {

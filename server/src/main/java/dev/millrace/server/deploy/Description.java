@@ -76,7 +76,7 @@ public record Description(
                 whole(flow.path("records")),
                 whole(flow.path("records_per_second")),
                 whole(flow.path("failed_records")),
-                whole(flow.path("lag")),
+                whole((part.id() == null && details != null ? details : flow).path("lag")),
                 task.hasNonNull("ms_since_progress")
                         ? TimeUnit.MILLISECONDS.toSeconds(
                                         task.path("ms_since_progress").asLong()) + " s ago"
@@ -89,10 +89,13 @@ public record Description(
             lines.addAll(traces ? part.trace().replace("\t", "    ").lines().toList() : List.of(part.error()));
         }
         JsonNode activity = detailsOf(part).path("activity");
-        activity.path("failures")
-                .forEach(failure -> lines.add("failed at " + time(failure.path("at")) + " on "
-                        + failure.path("worker_id").asText() + ": "
-                        + failure.path("error").asText()));
+        String previous = "";
+        for (JsonNode failure : activity.path("failures")) {
+            String error = Status.plain(failure.path("error").asText());
+            lines.add("failed at " + time(failure.path("at")) + " on "
+                    + failure.path("worker_id").asText() + ": " + (error.equals(previous) ? "the same error" : error));
+            previous = error;
+        }
         if (activity.hasNonNull("next_restart_at")) {
             lines.add("next restart at " + time(activity.path("next_restart_at")));
         }
@@ -101,7 +104,7 @@ public record Description(
         }
         if (activity.path("flow").hasNonNull("last_error")) {
             lines.add("last failed record: "
-                    + activity.path("flow").path("last_error").asText());
+                    + Status.plain(activity.path("flow").path("last_error").asText()));
         }
         return lines;
     }

@@ -52,6 +52,11 @@ public final class OffsetChange {
     /** Checks a target and returns its effect. Changes nothing. */
     public Report plan(OffsetTarget target, @Nullable Long timeMs) {
         findMoves(target, timeMs);
+        if (connectors.summary(name).state() == TargetState.RUNNING) {
+            notes.add(
+                    name
+                            + " is running, and may have read past its last commit: a change may then replay more than shown. For exact figures, stop it first");
+        }
         return report(List.of());
     }
 

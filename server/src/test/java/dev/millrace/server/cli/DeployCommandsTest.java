@@ -1,6 +1,7 @@
 package dev.millrace.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.client.RestClient;
@@ -132,7 +133,7 @@ class DeployCommandsTest {
         declare("fragile", "RUNNING", "'batch.size': 1");
         assertThat(run(0, "apply @")).contains("tasks: 1 RUNNING");
         declare("fragile", "RUNNING", "'fail.in': 'start'");
-        assertThat(run(1, "apply @")).contains("task 0", "broken in start");
+        assertThat(run(1, "apply @")).contains("task 0", "broken in start").doesNotContain("ConnectException");
         assertThat(run(0, "rollback fragile")).contains("tasks: 1 RUNNING");
         assertThat(run(0, "restart fragile")).contains("tasks: 1 RUNNING");
         assertThat(run(0, "pause fragile")).contains("tasks: 1 PAUSED");
@@ -162,6 +163,8 @@ class DeployCommandsTest {
         assertThat(run(0, "offsets reset moved")).contains("replays 7");
         run(0, "offsets undo moved");
         assertThat(run(0, "offsets get moved")).containsPattern("ten-0 +7 +0 +10 +3");
+        await().untilAsserted(
+                        () -> assertThat(run(0, "describe moved")).containsPattern("(?m)connector +STOPPED +\\S+ +3$"));
         assertThat(run(0, "offsets set moved --file @/saved")).contains("no changes");
     }
 
@@ -169,6 +172,7 @@ class DeployCommandsTest {
     void a_refused_offset_change_resumes_the_connector_and_leaves_nothing_to_undo() throws IOException {
         declare("fixed", "RUNNING", "'fail.in': 'alterOffsets'");
         run(0, "apply @");
+        assertThat(run(0, "offsets reset fixed --dry-run")).contains("may then replay more");
         assertThat(run(1, "offsets set fixed --to 3")).contains("not changed", "fixed: RUNNING");
         assertThat(run(1, "offsets undo fixed")).contains("no offset change");
     }

@@ -9,8 +9,32 @@ import org.jspecify.annotations.Nullable;
  * The status of a connector with the activity of its parts.
  *
  * @param current whether all states are the outcome of the latest config and restart request
+ * @param lag of a whole sink; null if unknown
  */
-public record StatusDetails(String name, ConnectorType type, boolean current, Part connector, List<Part> tasks) {
+public record StatusDetails(
+        String name,
+        ConnectorType type,
+        boolean current,
+        Part connector,
+        List<Part> tasks,
+        @Nullable Long lag) {
+    /** Returns the sum of the tasks' lags; null unless all tasks poll, since only then they measure it. */
+    public @Nullable Long measuredLag() {
+        long sum = 0;
+        for (Part task : tasks) {
+            Long own = task.activity().flow().lag();
+            boolean alive = task.state() == RunState.RUNNING || task.state() == RunState.PAUSED;
+            if (own == null || !alive || task.activity().blockedSince() != null) {
+                return null;
+            }
+            sum += own;
+        }
+        return tasks.isEmpty() ? null : sum;
+    }
+
+    public StatusDetails withLag(@Nullable Long total) {
+        return new StatusDetails(name, type, current, connector, tasks, total);
+    }
 
     /**
      * The connector itself, or a task.

@@ -68,7 +68,8 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
                         status.connector().workerId()),
                 status.tasks().stream()
                         .map(task -> part(new WorkId(status.name(), task.id()), task.state(), task.workerId()))
-                        .toList());
+                        .toList(),
+                null);
     }
 
     private boolean isCurrent(WorkId id) {

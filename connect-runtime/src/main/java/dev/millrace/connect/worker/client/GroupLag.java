@@ -1,0 +1,58 @@
+package dev.millrace.connect.worker.client;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/** Counts the offsets after a consumer group's commits. A partition without a commit counts from its start. Never waits. */
+public record GroupLag(Admin admin, String group) {
+    public CompletableFuture<Long> in(Predicate<String> topics) {
+        return admin.listTopics()
+                .names()
+                .toCompletionStage()
+                .thenCompose(names -> admin.describeTopics(
+                                names.stream().filter(topics).toList())
+                        .allTopicNames()
+                        .toCompletionStage())
+                .thenCompose(found -> count(found.values()))
+                .toCompletableFuture();
+    }
+
+    private CompletionStage<Long> count(Collection<TopicDescription> topics) {
+        var committed = admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .toCompletionStage();
+        var read = list(topics, OffsetSpec.earliest()).thenCombine(committed, GroupLag::positions);
+        return list(topics, OffsetSpec.latest()).thenCombine(read, (ends, positions) -> ends.entrySet().stream()
+                .mapToLong(end -> Math.max(0, end.getValue().offset() - positions.getOrDefault(end.getKey(), 0L)))
+                .sum());
+    }
+
+    private static Map<TopicPartition, Long> positions(
+            Map<TopicPartition, ListOffsetsResultInfo> starts, Map<TopicPartition, OffsetAndMetadata> committed) {
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        starts.forEach((partition, start) -> {
+            OffsetAndMetadata commit = committed.get(partition);
+            positions.put(partition, Math.max(start.offset(), commit == null ? 0 : commit.offset()));
+        });
+        return positions;
+    }
+
+    private CompletionStage<Map<TopicPartition, ListOffsetsResultInfo>> list(
+            Collection<TopicDescription> topics, OffsetSpec place) {
+        Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        for (TopicDescription topic : topics) {
+            topic.partitions().forEach(info -> wanted.put(new TopicPartition(topic.name(), info.partition()), place));
+        }
+        return admin.listOffsets(wanted).all().toCompletionStage();
+    }
+}
