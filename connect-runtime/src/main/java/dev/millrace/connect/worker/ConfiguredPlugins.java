@@ -54,7 +54,7 @@ public final class ConfiguredPlugins {
     }
 
     /** Also fails without the required version, which the worker that has validated the config may have had. */
-    Plugin connectorToRun(Map<String, String> connectorConfig) {
+    public Plugin connectorToRun(Map<String, String> connectorConfig) {
         return connector(connectorConfig).requireVersion(connectorConfig.get(ConnectorDefinition.CONNECTOR_VERSION));
     }
 

@@ -50,7 +50,7 @@ final class SourceSample {
 
     SourceSample(ConfiguredPlugins plugins, Map<String, String> config, int count) {
         this.plugins = plugins;
-        this.plugin = plugins.connector(config);
+        this.plugin = plugins.connectorToRun(config);
         this.config = new HashMap<>(config);
         this.count = count;
         if (plugin.className().equals(CSV_SOURCE)) {

@@ -149,7 +149,6 @@ final class OrderTables implements AutoCloseable {
     /** Returns the longest time without a row in any lane since the last call. */
     double takeStallSecondsMax() {
         double seconds = stallNsMax / 1e9;
-
         stallNsMax = 0;
         return seconds;
     }
