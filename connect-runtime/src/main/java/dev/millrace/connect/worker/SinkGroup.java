@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class SinkGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SinkGroup.class);
 
-    private static final long LAG_TIMEOUT_MS = 1_000;
+    private static final Duration LAG_TIMEOUT = Duration.ofSeconds(1);
 
     private final Clients clients;
     private final Map<String, String> config;
@@ -67,9 +66,7 @@ final class SinkGroup implements AutoCloseable {
         Predicate<String> topics = regex.isEmpty()
                 ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains
                 : Pattern.compile(regex).asMatchPredicate();
-        return Futures.get(
-                new GroupLag(admin, id).in(topics).orTimeout(LAG_TIMEOUT_MS, TimeUnit.MILLISECONDS),
-                "read the lag of group " + id);
+        return Futures.get(new GroupLag(admin, id).in(topics), "read the lag of group " + id, LAG_TIMEOUT);
     }
 
     /** Sets the offsets of a stopped sink; null removes one. */

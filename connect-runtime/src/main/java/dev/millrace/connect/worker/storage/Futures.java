@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.storage;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -18,14 +19,18 @@ public final class Futures {
      * @throws ConnectException with the client's error as its cause
      */
     public static <T> T get(Future<T> future, String action) {
+        return get(future, action, StorageLog.TIMEOUT);
+    }
+
+    /** Waits with its own limit. The futures of Kafka's admin client ignore {@code orTimeout}. */
+    public static <T> T get(Future<T> future, String action, Duration timeout) {
         try {
-            return future.get(StorageLog.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new ConnectException("Could not " + action + ": " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
-            throw new ConnectException(
-                    "Could not " + action + ": no answer for " + StorageLog.TIMEOUT.toSeconds() + " s", e);
+            throw new ConnectException("Could not " + action + ": no answer for " + timeout.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Could not " + action + ": interrupted", e);
