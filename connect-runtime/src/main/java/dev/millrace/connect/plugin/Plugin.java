@@ -92,14 +92,14 @@ public final class Plugin {
     }
 
     /** Adds a copy of the class, in place of one with the same version. Returns the highest version. */
-    Plugin with(Plugin copy) {
+    Plugin addVersion(Plugin copy) {
         int order = PluginVersions.ORDER.compare(copy.version(), version());
         Plugin next = older;
         if (order >= 0) {
             copy.older = order == 0 ? next : this;
             return copy;
         }
-        older = next == null ? copy : next.with(copy);
+        older = next == null ? copy : next.addVersion(copy);
         return this;
     }
 

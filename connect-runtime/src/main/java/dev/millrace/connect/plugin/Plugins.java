@@ -162,7 +162,7 @@ public final class Plugins implements Closeable {
         if (plugin.className().startsWith("org.apache.kafka.") && own != null && !own.isIsolated()) {
             return;
         }
-        plugins.merge(plugin.className(), plugin, Plugin::with);
+        plugins.merge(plugin.className(), plugin, Plugin::addVersion);
     }
 
     private void nameAliases() {

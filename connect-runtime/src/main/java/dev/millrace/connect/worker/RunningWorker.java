@@ -55,7 +55,7 @@ public final class RunningWorker implements AutoCloseable {
     private final WorkerGroup group;
     private final StatusPublisher publisher;
     private final StatusView statuses;
-    private final ConnectorStorage stores;
+
     private final Reconciler reconciler;
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
@@ -95,7 +95,7 @@ public final class RunningWorker implements AutoCloseable {
         this.committer = new OffsetCommitter(config.offsetFlushIntervalMs());
         this.metrics = new Metrics();
         this.validator = new ConfigValidator(config, registry, plugins, secrets, clients);
-        this.stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
+        var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         TaskFactory parts =
                 new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, clock);

@@ -59,7 +59,7 @@ public final class Secrets implements AutoCloseable {
     }
 
     /** Creates the resolver for configured providers, without plugins and keys. */
-    public Secrets(Map<String, ConfigProvider> byName) {
+    Secrets(Map<String, ConfigProvider> byName) {
         providers = List.copyOf(byName.values());
         provided = new ProvidedValues(byName);
         configs = new ConfigSecrets(config -> Optional.of(Set.of()), new EncryptedValues(""), true);
@@ -100,7 +100,7 @@ public final class Secrets implements AutoCloseable {
      *
      * @param expiry receives the shortest validity of a value; not called if none expires
      */
-    public Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
+    Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
         return resolve(KnownSecrets.Use.RUNNING, config, expiry);
     }
 

@@ -168,7 +168,7 @@ public final class GroupMember implements WorkerGroup {
             heartbeats = answered;
             contactMs = clock.millis();
         } else if (error == null && clock.millis() - contactMs > silenceMsMax) {
-            lose(silence());
+            lose(cutOffError());
         }
     }
 
@@ -204,11 +204,17 @@ public final class GroupMember implements WorkerGroup {
 
     @Override
     public boolean isCutOff() {
-        return silence().equals(error);
+        return cutOffError().equals(error);
     }
 
-    private String silence() {
+    private String cutOffError() {
         return "Group " + groupId + " does not answer, so this worker runs no tasks: check the brokers and the network";
+    }
+
+    @Override
+    public boolean hasLeft(String worker) {
+        Set<String> members = workers();
+        return !members.isEmpty() && !members.contains(worker);
     }
 
     @Override

@@ -26,6 +26,11 @@ public record SoleWorker(String workerId) implements WorkerGroup {
     }
 
     @Override
+    public boolean hasLeft(String worker) {
+        return false;
+    }
+
+    @Override
     public int generation() {
         return 1;
     }

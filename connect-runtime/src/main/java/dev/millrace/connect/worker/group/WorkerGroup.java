@@ -16,6 +16,9 @@ public interface WorkerGroup extends AutoCloseable {
     /** Returns the ids of all members; empty while this worker is none. */
     Set<String> workers();
 
+    /** Returns whether a worker is known to be no member. */
+    boolean hasLeft(String worker);
+
     int generation();
 
     /** Returns whether this worker has lost its group because the brokers don't answer. The known states are then out of date. */

@@ -3,7 +3,6 @@ package dev.millrace.connect.worker.supervision;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.RunState;
-import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.StatusStore;
@@ -13,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
@@ -207,14 +205,14 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
     /** Each worker removes its own states, and those of workers that have left the group. */
     private boolean isObsolete(WorkId id) {
         StatusStore.Status stored = storage.statuses().of(id);
-        Set<String> workers = group.workers();
+
         if (stored == null
-                || workers.isEmpty()
+                || group.workers().isEmpty()
                 || runs.containsKey(id)
                 || storage.plan().image().contains(id)) {
             return false;
         }
-        return isStoredAsOwn(id) || (!(group instanceof SoleWorker) && !workers.contains(stored.workerId()));
+        return isStoredAsOwn(id) || group.hasLeft(stored.workerId());
     }
 
     private @Nullable String trace(@Nullable Throwable failure) {
