@@ -78,8 +78,9 @@
     <nullaway.version>0.12.15</nullaway.version>
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
 
-    <!-- JUnit tags that a plain build leaves out: "chaos" kills real processes for minutes, "bench" measures. -->
-    <excludedGroups>chaos,bench</excludedGroups>
+    <!-- JUnit tags that a plain build leaves out: "long" is slow or needs a server, "chaos" kills real processes for minutes,
+         "bench" measures. -->
+    <excludedGroups>long,chaos,bench</excludedGroups>
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.argLine>
     <test.forks>1</test.forks>
     <spotless.goal>apply</spotless.goal>
@@ -178,6 +179,11 @@
       <dependency>
         <groupId>dev.millrace</groupId>
         <artifactId>millrace-connector-transforms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-connector-values</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -519,6 +525,14 @@
   </build>
 
   <profiles>
+    <!-- The tests that are tagged "long", and no others. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups>chaos,bench</excludedGroups>
+      </properties>
+    </profile>
     <!-- -Dquick leaves out formatting, Error Prone and the enforcer: for building a run, not for landing a change. -->
     <!-- What tests print goes to target/*-reports/*-output.txt; runs that choose their tags print as they go. -->
     <profile>
