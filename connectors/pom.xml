@@ -21,6 +21,7 @@
     <module>jdbc</module>
     <module>social</module>
     <module>transforms</module>
+    <module>values</module>
   </modules>
 
   <build>

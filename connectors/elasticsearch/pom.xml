@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-values</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
     </dependency>
@@ -87,6 +91,9 @@
                     <exclude>dev.millrace:*:*:*:compile</exclude>
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                   </excludes>
+                  <includes>
+                    <include>dev.millrace:millrace-connector-values</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-values</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
     </dependency>
@@ -90,6 +94,9 @@
                     <exclude>dev.millrace:*:*:*:compile</exclude>
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                   </excludes>
+                  <includes>
+                    <include>dev.millrace:millrace-connector-values</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

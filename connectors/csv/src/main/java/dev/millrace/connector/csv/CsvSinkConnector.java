@@ -1,9 +1,9 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.config.SettingException;
 import dev.millrace.connector.csv.sink.CsvSinkConfig;
 import dev.millrace.connector.csv.sink.CsvSinkTask;
 import dev.millrace.connector.csv.sink.StoredOffsets;
+import dev.millrace.connector.values.SettingException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

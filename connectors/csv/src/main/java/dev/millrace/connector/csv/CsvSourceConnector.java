@@ -2,9 +2,9 @@ package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.config.CsvSourceConfig;
 import dev.millrace.connector.csv.config.InputFiles;
-import dev.millrace.connector.csv.config.SettingException;
 import dev.millrace.connector.csv.config.Settings;
 import dev.millrace.connector.csv.offset.FilePosition;
+import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.config.CsvSourceConfig;
-import dev.millrace.connector.csv.config.SettingException;
 import dev.millrace.connector.csv.file.FileBytes;
 import dev.millrace.connector.csv.file.FileHead;
 import dev.millrace.connector.csv.row.ColumnNames;
@@ -13,6 +12,7 @@ import dev.millrace.connector.csv.row.RowReader;
 import dev.millrace.connector.csv.row.RowShape;
 import dev.millrace.connector.csv.row.TableSearch;
 import dev.millrace.connector.csv.row.TableStart;
+import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -45,6 +45,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.csv..",
+                    "dev.millrace.connector.values",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.clients.producer",

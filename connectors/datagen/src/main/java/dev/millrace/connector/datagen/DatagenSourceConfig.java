@@ -2,6 +2,7 @@ package dev.millrace.connector.datagen;
 
 import dev.millrace.connector.datagen.description.Description;
 import dev.millrace.connector.datagen.description.DescriptionException;
+import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,5 +1,6 @@
 package dev.millrace.connector.datagen;
 
+import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

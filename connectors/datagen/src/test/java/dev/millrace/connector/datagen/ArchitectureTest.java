@@ -18,6 +18,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.datagen..",
+                    "dev.millrace.connector.values",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.common.config..",

@@ -1,8 +1,8 @@
 package dev.millrace.connector.elasticsearch;
 
-import dev.millrace.connector.elasticsearch.cluster.SettingException;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Settings;
+import dev.millrace.connector.values.SettingException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

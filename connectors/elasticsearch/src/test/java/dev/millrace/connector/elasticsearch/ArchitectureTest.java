@@ -39,6 +39,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.elasticsearch..",
+                    "dev.millrace.connector.values",
                     "java..",
                     "javax.net.ssl",
                     "org.apache.kafka.connect..",

@@ -2,13 +2,13 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.PrimaryKey;
 import dev.millrace.connector.jdbc.sql.RowMaker;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.jdbc.sql.TableNames;
+import dev.millrace.connector.values.SettingException;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.database.SettingException;
+import dev.millrace.connector.values.SettingException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
+import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.Config;

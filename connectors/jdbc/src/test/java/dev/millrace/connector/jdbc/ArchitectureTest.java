@@ -54,6 +54,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.jdbc..",
+                    "dev.millrace.connector.values",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.common",

@@ -9,6 +9,7 @@ import dev.millrace.connector.social.mastodon.MastodonFeed;
 import dev.millrace.connector.social.mastodon.Timeline;
 import dev.millrace.connector.social.x.StreamRules;
 import dev.millrace.connector.social.x.XFeed;
+import dev.millrace.connector.values.SettingException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.millrace.connector.social;
 
 import dev.millrace.connector.social.feed.Cursor;
 import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -18,6 +18,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.social..",
+                    "dev.millrace.connector.values",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.common.config..",

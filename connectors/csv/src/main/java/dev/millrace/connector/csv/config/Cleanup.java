@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.file.FileLook;
+import dev.millrace.connector.values.SettingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -9,6 +9,7 @@ import dev.millrace.connector.csv.row.FoundType;
 import dev.millrace.connector.csv.row.NumberSymbols;
 import dev.millrace.connector.csv.row.RowShape;
 import dev.millrace.connector.csv.row.TableSearch;
+import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.util.Comparator;
 import java.util.List;

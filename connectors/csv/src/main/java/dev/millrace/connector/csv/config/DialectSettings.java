@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.row.CsvDialect;
+import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.util.EnumSet;
 import java.util.Locale;

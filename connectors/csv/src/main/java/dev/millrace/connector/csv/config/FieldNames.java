@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.config;
 
+import dev.millrace.connector.values.SettingException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import dev.millrace.connector.csv.row.FieldType;
 import dev.millrace.connector.csv.row.FoundType;
 import dev.millrace.connector.csv.row.NumberSymbols;
 import dev.millrace.connector.csv.row.TimeFormat;
+import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.row.ColumnNames;
+import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.file.Glob;
 import dev.millrace.connector.csv.file.PathList;
+import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.row.KeyShape;
+import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Date;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.config;
 
 import dev.millrace.connector.csv.row.TimeFormat;
+import dev.millrace.connector.values.SettingException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;

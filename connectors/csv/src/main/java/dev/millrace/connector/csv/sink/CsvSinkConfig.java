@@ -1,10 +1,10 @@
 package dev.millrace.connector.csv.sink;
 
-import dev.millrace.connector.csv.config.SettingException;
 import dev.millrace.connector.csv.row.CsvDialect;
 import dev.millrace.connector.csv.sink.row.FileNameTemplate;
 import dev.millrace.connector.csv.sink.row.RecordColumns;
 import dev.millrace.connector.csv.sink.row.RowFormat;
+import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.cluster;
 
+import dev.millrace.connector.values.SettingException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

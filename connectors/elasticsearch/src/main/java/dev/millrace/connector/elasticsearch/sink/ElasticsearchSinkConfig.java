@@ -1,10 +1,10 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
-import dev.millrace.connector.elasticsearch.cluster.SettingException;
 import dev.millrace.connector.elasticsearch.document.DocumentMaker;
 import dev.millrace.connector.elasticsearch.document.DocumentMaker.NullValues;
 import dev.millrace.connector.elasticsearch.document.IndexName;
+import dev.millrace.connector.values.SettingException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

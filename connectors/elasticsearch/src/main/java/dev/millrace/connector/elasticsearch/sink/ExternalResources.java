@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.sink;
 
-import dev.millrace.connector.elasticsearch.cluster.SettingException;
+import dev.millrace.connector.values.SettingException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.source;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.source.query.KeysetQueries;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
@@ -19,6 +18,7 @@ import dev.millrace.connector.jdbc.source.scan.SortedRows;
 import dev.millrace.connector.jdbc.source.scan.TimestampWatermark;
 import dev.millrace.connector.jdbc.source.scan.TransactionBarrier;
 import dev.millrace.connector.jdbc.source.scan.Watermark;
+import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.dialect.ValueKind;
@@ -12,6 +11,7 @@ import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
 import dev.millrace.connector.jdbc.sql.Printable;
+import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.row.NumericMapping;
 import dev.millrace.connector.jdbc.source.row.TimestampGranularity;
 import dev.millrace.connector.jdbc.source.row.TypeMapping;
+import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.database.SettingException;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.sql.Printable;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package dev.millrace.connector.elasticsearch.cluster;
+package dev.millrace.connector.values;
 
 import java.util.List;
 import java.util.Map;
@@ -12,14 +12,17 @@ import org.apache.kafka.common.config.ConfigValue;
 public final class SettingException extends ConfigException {
 
     private final String setting;
+    private final String reason;
 
+    /** Creates the exception; its message begins with the setting's name. */
     public SettingException(String setting, String reason) {
         super(setting + ": " + reason);
         this.setting = setting;
+        this.reason = reason;
     }
 
     /**
-     * Checks settings one by one, then all together.
+     * Validates each setting by its definition, then all together.
      *
      * @param check throws this exception when the settings don't fit each other
      */
@@ -38,5 +41,13 @@ public final class SettingException extends ConfigException {
             }
         }
         return new Config(values);
+    }
+
+    public String setting() {
+        return setting;
+    }
+
+    public String reason() {
+        return reason;
     }
 }
