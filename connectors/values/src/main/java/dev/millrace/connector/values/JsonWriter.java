@@ -1,0 +1,145 @@
+package dev.millrace.connector.values;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Writes values as JSON. A scalar that JSON has no type for becomes its {@linkplain ValueText text}. Immutable. */
+public final class JsonWriter {
+
+    public enum Option {
+        /** NaN and the infinities are refused instead of written as text. */
+        FINITE_NUMBERS,
+        /** A value of the type {@link ValueType#JSON} is written as a document instead of as text. */
+        EMBEDDED_DOCUMENTS,
+        /** A map with keys other than text becomes a list of objects with "key" and "value". */
+        MAP_ENTRIES
+    }
+
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final ValueText scalars;
+    private final Set<Option> options;
+
+    public JsonWriter(ValueText scalars, Option... options) {
+        this.scalars = scalars;
+        this.options = Set.of(options);
+    }
+
+    /** Returns the JSON of a record's value, or of a Java value without a schema. */
+    public String text(@Nullable Schema schema, @Nullable Object value) throws ValueException {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(text)) {
+            write(json, schema, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory can't fail", e);
+        }
+        return text.toString();
+    }
+
+    public void write(JsonGenerator json, @Nullable Schema schema, @Nullable Object value)
+            throws IOException, ValueException {
+        try {
+            if (value == null) {
+                json.writeNull();
+            } else if (value instanceof String text) {
+                writeText(json, schema, text);
+            } else if (!ValueText.isNested(value)) {
+                writeScalar(json, ConnectValues.toJava(schema, value));
+            } else if (value instanceof Struct struct) {
+                writeStruct(json, struct);
+            } else if (value instanceof Map<?, ?> map) {
+                writeMap(json, schema, map);
+            } else {
+                writeArray(json, Fields.valueSchema(schema), (Collection<?>) value);
+            }
+        } catch (StreamConstraintsException e) {
+            throw new ValueException("is nested too deeply for JSON");
+        }
+    }
+
+    /** Writes a name and its value; a failure names the field. */
+    public void writeField(JsonGenerator json, String name, @Nullable Schema schema, @Nullable Object value)
+            throws IOException, ValueException {
+        json.writeFieldName(name);
+        try {
+            write(json, schema, value);
+        } catch (ValueException e) {
+            throw e.in(name);
+        }
+    }
+
+    private void writeText(JsonGenerator json, @Nullable Schema schema, String text)
+            throws IOException, ValueException {
+        if (options.contains(Option.EMBEDDED_DOCUMENTS) && LogicalType.of(schema) == LogicalType.JSON) {
+            // A decimal keeps its short form here: 1e1000 must not become a thousand digits.
+            json.writeRawValue(new JsonWriter(ValueText.COMPACT).text(null, JsonReader.read(text)));
+        } else {
+            json.writeString(text);
+        }
+    }
+
+    private void writeScalar(JsonGenerator json, @Nullable Object value) throws IOException, ValueException {
+        if (value instanceof Boolean truth) {
+            json.writeBoolean(truth);
+        } else if (!(value instanceof Number)) {
+            json.writeString(scalars.scalar(value));
+        } else if (Numbers.notFinite(value) == null) {
+            json.writeNumber(scalars.scalar(value));
+        } else if (options.contains(Option.FINITE_NUMBERS)) {
+            throw new ValueException("is " + value + ", which is no number in JSON; filter it out, or write null");
+        } else {
+            json.writeString(value.toString());
+        }
+    }
+
+    private void writeStruct(JsonGenerator json, Struct struct) throws IOException, ValueException {
+        json.writeStartObject();
+        for (Field field : struct.schema().fields()) {
+            writeField(json, field.name(), field.schema(), Fields.value(struct, field));
+        }
+        json.writeEndObject();
+    }
+
+    private void writeArray(JsonGenerator json, @Nullable Schema elementSchema, Collection<?> list)
+            throws IOException, ValueException {
+        json.writeStartArray();
+        for (Object element : list) {
+            write(json, elementSchema, element);
+        }
+        json.writeEndArray();
+    }
+
+    private void writeMap(JsonGenerator json, @Nullable Schema schema, Map<?, ?> map)
+            throws IOException, ValueException {
+        Schema keySchema = Fields.keySchema(schema);
+        Schema valueSchema = Fields.valueSchema(schema);
+        if (options.contains(Option.MAP_ENTRIES) && !map.keySet().stream().allMatch(String.class::isInstance)) {
+            json.writeStartArray();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                json.writeStartObject();
+                writeField(json, "key", keySchema, entry.getKey());
+                writeField(json, "value", valueSchema, entry.getValue());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            return;
+        }
+        json.writeStartObject();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            String name = entry.getKey() == null ? "null" : scalars.of(keySchema, entry.getKey());
+            writeField(json, name, valueSchema, entry.getValue());
+        }
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.millrace.connector.values;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Writes values as text: times in ISO 8601, bytes in Base64, nested values as JSON. Text stays as it is. Immutable. */
+public final class ValueText {
+
+    /** The form for documents: numbers may have an exponent, moments are in UTC, and 10:15:00 is 10:15. */
+    public static final ValueText COMPACT = new ValueText(null);
+
+    /** Null for the compact form. */
+    private final @Nullable ZoneId zone;
+
+    private ValueText(@Nullable ZoneId zone) {
+        this.zone = zone;
+    }
+
+    /** Returns the form for cells: numbers have no exponent, times have their seconds, and moments this zone's offset. */
+    public static ValueText plain(ZoneId zone) {
+        return new ValueText(zone);
+    }
+
+    /** Writes the value of a record, or a Java value without a schema. */
+    public String of(@Nullable Schema schema, Object value) throws ValueException {
+        if (value instanceof String text) {
+            return text;
+        }
+        if (isNested(value)) {
+            return new JsonWriter(this).text(schema, value);
+        }
+        return scalar(ConnectValues.toJava(schema, value));
+    }
+
+    /** Returns whether a value has parts. Debezium's decimal with a variable scale is a struct, and has none. */
+    public static boolean isNested(@Nullable Object value) {
+        return value instanceof Struct struct
+                ? LogicalType.of(struct.schema()) == null
+                : value instanceof Map || value instanceof Collection;
+    }
+
+    String scalar(@Nullable Object value) throws ValueException {
+        if (value instanceof byte[] bytes) {
+            return Base64.getEncoder().encodeToString(bytes);
+        }
+        if (zone == null) {
+            return String.valueOf(value);
+        }
+        if (value instanceof Double || value instanceof Float) {
+            String text = value.toString();
+            return text.indexOf('E') < 0 ? text : Numbers.toDecimal(value).toPlainString();
+        }
+        if (value instanceof BigDecimal) {
+            return Numbers.toDecimal(value).toPlainString();
+        }
+        if (value instanceof Instant instant) {
+            try {
+                return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(instant.atZone(zone));
+            } catch (DateTimeException e) {
+                throw new ValueException("is beyond the range of dates");
+            }
+        }
+        if (value instanceof OffsetDateTime time) {
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time);
+        }
+        if (value instanceof LocalDateTime time) {
+            return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
+        }
+        if (value instanceof LocalTime time) {
+            return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+        }
+        return value instanceof OffsetTime time
+                ? DateTimeFormatter.ISO_OFFSET_TIME.format(time)
+                : String.valueOf(value);
+    }
+}

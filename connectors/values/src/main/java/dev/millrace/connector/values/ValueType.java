@@ -1,0 +1,64 @@
+package dev.millrace.connector.values;
+
+import org.apache.kafka.connect.data.Schema;
+
+/** The types of values, whichever schema carries them. Each names the class that {@link ConnectValues#toJava} returns. */
+public enum ValueType {
+    BOOLEAN,
+    INT8,
+    INT16,
+    INT32,
+    INT64,
+    FLOAT32,
+    FLOAT64,
+    /** A {@code BigDecimal}. */
+    DECIMAL,
+    STRING,
+    /** The text of a document. */
+    JSON,
+    /** Its text. */
+    UUID,
+    /** A {@code byte[]}. */
+    BYTES,
+    /** A {@code LocalDate}. */
+    DATE,
+    /** A {@code LocalTime}. */
+    TIME,
+    /** An {@code OffsetTime}. */
+    TIME_WITH_ZONE,
+    /** An {@code Instant}, or the text of {@linkplain Times#isInfinite an infinity}. */
+    TIMESTAMP,
+    /** A {@code LocalDateTime}, which no time zone moves, or the text of {@linkplain Times#isInfinite an infinity}. */
+    LOCAL_TIMESTAMP,
+    /** A {@code Duration}. */
+    DURATION,
+    /** ISO 8601 text with years, months, days and a time. */
+    INTERVAL,
+    /** A {@code List}. */
+    ARRAY,
+    /** A {@code Map}. */
+    MAP,
+    /** A {@code Map} from the fields' names, in their order. */
+    STRUCT;
+
+    public static ValueType of(Schema schema) {
+        LogicalType logical = LogicalType.of(schema);
+        if (logical != null) {
+            return logical.valueType(schema);
+        }
+        return switch (schema.type()) {
+            case BOOLEAN -> BOOLEAN;
+            case INT8 -> INT8;
+            case INT16 -> INT16;
+            case INT32 -> INT32;
+            case INT64 -> INT64;
+            case FLOAT32 -> FLOAT32;
+            case FLOAT64 -> FLOAT64;
+            case STRING -> STRING;
+            case BYTES -> BYTES;
+            case ARRAY -> ARRAY;
+            case MAP -> MAP;
+            case STRUCT -> STRUCT;
+        };
+    }
+}
