@@ -71,6 +71,8 @@ class ArchitectureTest {
             .definedBy("dev.millrace.connect.plan..")
             .layer("plugin")
             .definedBy("dev.millrace.connect.plugin..")
+            .layer("json")
+            .definedBy("dev.millrace.connect.json..")
             .layer("builtin")
             .definedBy("dev.millrace.connect.builtin..")
             .layer("statemachine")
@@ -95,6 +97,8 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("group", "deploy", "rest", "worker", "storage", "answer", "task", "pipeline")
             .whereLayer("plugin")
             .mayOnlyBeAccessedByLayers("rest", "worker", "pipeline")
+            .whereLayer("json")
+            .mayOnlyAccessLayers("statemachine")
             .whereLayer("builtin")
             .mayNotBeAccessedByAnyLayer();
 

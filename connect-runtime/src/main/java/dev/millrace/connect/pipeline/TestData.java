@@ -1,6 +1,7 @@
 package dev.millrace.connect.pipeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connect.json.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -106,10 +107,11 @@ final class TestData {
         if (!json.isNumber()) {
             return json.isBoolean() ? json.booleanValue() : json.asText();
         }
-        if (json.decimalValue().scale() == 0) {
-            return json.decimalValue().longValueExact();
+        BigDecimal number = json.decimalValue();
+        if (number.scale() != 0) {
+            return Numbers.doubleOrDecimal(number.toString());
         }
-        return json.doubleValue();
+        return number.unscaledValue().bitLength() < Long.SIZE ? (Object) number.longValueExact() : number;
     }
 
     private static Object scalar(Schema schema, String text) {

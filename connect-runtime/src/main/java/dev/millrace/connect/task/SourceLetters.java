@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connect.json.ExactJsonConverter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,6 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
-import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public final class SourceLetters {
     private static final String WITH_SCHEMAS = "connect-json";
     private static final String PLAIN = "plain-json";
 
-    private final JsonConverter json = new JsonConverter();
+    private final ExactJsonConverter json = new ExactJsonConverter();
     private final String topic;
     private final UnaryOperator<String> hide;
 

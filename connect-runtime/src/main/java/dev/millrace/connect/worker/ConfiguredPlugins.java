@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginProxy;
@@ -18,6 +19,7 @@ import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.ConverterType;
 import org.apache.kafka.connect.storage.HeaderConverter;
@@ -96,13 +98,25 @@ public final class ConfiguredPlugins {
                 converter("key.converter", config.keyConverter(), true, connectorConfig),
                 converter("value.converter", config.valueConverter(), false, connectorConfig),
                 headerConverter(connectorConfig),
-                PluginProxy::classOf);
+                ConfiguredPlugins::namedClass);
+    }
+
+    /** Kafka's JSON converter changes values, so the exact one runs under its name. */
+    private static <T> T newConverter(Plugin plugin, Class<T> type) {
+        return plugin.className().equals(JsonConverter.class.getName())
+                ? type.cast(new ExactJsonConverter())
+                : plugin.newInstance(type);
+    }
+
+    /** Returns the class of a converter as configs name it. */
+    private static Class<?> namedClass(Object converter) {
+        return converter instanceof ExactJsonConverter ? JsonConverter.class : PluginProxy.classOf(converter);
     }
 
     private Converter converter(String setting, String standard, boolean isKey, Map<String, String> connectorConfig) {
         String name = connectorConfig.get(setting);
         Plugin plugin = converterPlugin(PluginType.CONVERTER, setting, standard, connectorConfig);
-        Converter converter = plugin.newInstance(Converter.class);
+        Converter converter = newConverter(plugin, Converter.class);
         converter.configure(
                 converterSettings(
                         setting, name != null, isKey ? ConverterType.KEY : ConverterType.VALUE, connectorConfig),
@@ -127,7 +141,7 @@ public final class ConfiguredPlugins {
         String name = connectorConfig.get(setting);
         Plugin plugin =
                 converterPlugin(PluginType.HEADER_CONVERTER, setting, config.headerConverter(), connectorConfig);
-        HeaderConverter converter = plugin.newInstance(HeaderConverter.class);
+        HeaderConverter converter = newConverter(plugin, HeaderConverter.class);
         converter.configure(converterSettings(setting, name != null, ConverterType.HEADER, connectorConfig));
         return converter;
     }

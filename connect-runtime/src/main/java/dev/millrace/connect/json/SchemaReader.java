@@ -1,0 +1,89 @@
+package dev.millrace.connect.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.errors.DataException;
+
+/** Reads a schema in the notation of Kafka's JSON converter. Default values are read as exactly as a payload. Immutable. */
+final class SchemaReader {
+
+    private final boolean replaceNullWithDefault;
+
+    SchemaReader(boolean replaceNullWithDefault) {
+        this.replaceNullWithDefault = replaceNullWithDefault;
+    }
+
+    Schema read(JsonNode json) throws IOException {
+        return read(json, "the schema");
+    }
+
+    /** {@code title} names this part of the schema in errors. */
+    private Schema read(JsonNode json, String title) throws IOException {
+        SchemaBuilder schema = ofType(json, title);
+        if (json.path("optional").booleanValue()) {
+            schema.optional();
+        }
+        schema.name(json.path("name").textValue()).doc(json.path("doc").textValue());
+        if (json.path("version").isIntegralNumber()) {
+            schema.version(json.path("version").intValue());
+        }
+        for (Map.Entry<String, JsonNode> parameter : json.path("parameters").properties()) {
+            schema.parameter(parameter.getKey(), text(json.path("parameters"), parameter.getKey(), title));
+        }
+        if (json.has("default")) {
+            try (JsonParser value = json.get("default").traverse()) {
+                value.nextToken();
+                var reader = new ValueReader(new Place("default in " + title, false), replaceNullWithDefault);
+                schema.defaultValue(reader.read(value, schema));
+            }
+        }
+        return schema.build();
+    }
+
+    private SchemaBuilder ofType(JsonNode json, String title) throws IOException {
+        String type = text(json, "type", title);
+        return switch (type) {
+            case "boolean" -> SchemaBuilder.bool();
+            case "int8" -> SchemaBuilder.int8();
+            case "int16" -> SchemaBuilder.int16();
+            case "int32" -> SchemaBuilder.int32();
+            case "int64" -> SchemaBuilder.int64();
+            case "float" -> SchemaBuilder.float32();
+            case "double" -> SchemaBuilder.float64();
+            case "bytes" -> SchemaBuilder.bytes();
+            case "string" -> SchemaBuilder.string();
+            case "array" -> SchemaBuilder.array(read(json.path("items"), "the items of " + title));
+            case "map" ->
+                SchemaBuilder.map(
+                        read(json.path("keys"), "the keys of " + title),
+                        read(json.path("values"), "the values of " + title));
+            case "struct" -> struct(json.path("fields"), title);
+            default ->
+                throw new DataException("Unknown type " + type + " in " + title + ": use boolean, int8, int16, int32,"
+                        + " int64, float, double, bytes, string, array, map or struct");
+        };
+    }
+
+    private SchemaBuilder struct(JsonNode fields, String title) throws IOException {
+        if (!fields.isArray()) {
+            throw new DataException("\"fields\" in " + title + " is missing or no array: correct the schema");
+        }
+        SchemaBuilder struct = SchemaBuilder.struct();
+        for (JsonNode field : fields) {
+            String name = text(field, "field", "a field of " + title);
+            struct.field(name, read(field, "the schema of field " + name));
+        }
+        return struct;
+    }
+
+    private static String text(JsonNode json, String key, String title) {
+        if (!json.path(key).isTextual()) {
+            throw new DataException("\"" + key + "\" in " + title + " is missing or no string: correct the schema");
+        }
+        return json.path(key).textValue();
+    }
+}

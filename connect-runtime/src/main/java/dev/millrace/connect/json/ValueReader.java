@@ -1,0 +1,266 @@
+package dev.millrace.connect.json;
+
+import com.fasterxml.jackson.core.Base64Variants;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Date;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Time;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a JSON value as Connect's data: exactly, or with a {@link DataException} that names the field. Immutable. */
+final class ValueReader {
+
+    private static final long DAY_MS = 86_400_000;
+    private static final Object ABSENT = new Object();
+
+    private final Place place;
+    private final boolean replaceNullWithDefault;
+
+    ValueReader(Place place, boolean replaceNullWithDefault) {
+        this.place = place;
+        this.replaceNullWithDefault = replaceNullWithDefault;
+    }
+
+    /** Reads the value that starts at the current token, and leaves the parser at its last token. */
+    @Nullable
+    Object read(JsonParser json, @Nullable Schema schema) throws IOException {
+        if (!json.hasCurrentToken()) {
+            throw refuse(json, "is empty: write JSON, or null");
+        }
+        try {
+            return schema == null ? withoutSchema(json) : withSchema(json, schema);
+        } catch (ArithmeticException e) {
+            throw refuse(json, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private @Nullable Object withoutSchema(JsonParser json) throws IOException {
+        return switch (json.currentToken()) {
+            case VALUE_NULL -> null;
+            case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
+            case VALUE_NUMBER_INT -> isLong(json) ? (Object) json.getLongValue() : Numbers.decimal(json.getText());
+            case VALUE_NUMBER_FLOAT -> Numbers.doubleOrDecimal(json.getText());
+            case START_ARRAY -> array(json, null);
+            case START_OBJECT -> object(json, null);
+            default -> json.getText();
+        };
+    }
+
+    private @Nullable Object withSchema(JsonParser json, Schema schema) throws IOException {
+        if (json.hasToken(JsonToken.VALUE_NULL)) {
+            if (!allowsNull(schema)) {
+                throw refuse(json, "is null, but is required: make it optional in the schema");
+            }
+            return forNull(schema);
+        }
+        return switch (Objects.requireNonNullElse(schema.name(), "")) {
+            case Decimal.LOGICAL_NAME -> decimal(json, schema);
+            case Date.LOGICAL_NAME ->
+                Date.toLogical(schema, (int) whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE));
+            case Time.LOGICAL_NAME -> Time.toLogical(schema, (int) whole(json, schema, 0, DAY_MS));
+            case Timestamp.LOGICAL_NAME ->
+                Timestamp.toLogical(schema, whole(json, schema, Long.MIN_VALUE, Long.MAX_VALUE));
+            default -> ofType(json, schema);
+        };
+    }
+
+    private Object ofType(JsonParser json, Schema schema) throws IOException {
+        return switch (schema.type()) {
+            case BOOLEAN ->
+                require(json, schema, json.currentToken().isBoolean()).getBooleanValue();
+            case INT8 -> (byte) whole(json, schema, Byte.MIN_VALUE, Byte.MAX_VALUE);
+            case INT16 -> (short) whole(json, schema, Short.MIN_VALUE, Short.MAX_VALUE);
+            case INT32 -> (int) whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE);
+            case INT64 -> whole(json, schema, Long.MIN_VALUE, Long.MAX_VALUE);
+            case FLOAT32 ->
+                json.currentToken().isNumeric() ? Numbers.float32(json.getText()) : (float) notFinite(json, schema);
+            case FLOAT64 -> json.currentToken().isNumeric() ? Numbers.float64(json.getText()) : notFinite(json, schema);
+            case STRING -> require(json, schema, JsonToken.VALUE_STRING).getText();
+            case BYTES -> bytes(json, schema);
+            case ARRAY -> array(require(json, schema, JsonToken.START_ARRAY), schema.valueSchema());
+            case MAP ->
+                schema.keySchema().type() == Schema.Type.STRING
+                        ? object(require(json, schema, JsonToken.START_OBJECT), schema.valueSchema())
+                        : pairs(require(json, schema, JsonToken.START_ARRAY), schema);
+            case STRUCT -> struct(require(json, schema, JsonToken.START_OBJECT), schema);
+        };
+    }
+
+    private boolean allowsNull(Schema schema) {
+        return schema.isOptional() || forNull(schema) != null;
+    }
+
+    private @Nullable Object forNull(Schema schema) {
+        return replaceNullWithDefault ? schema.defaultValue() : null;
+    }
+
+    private static boolean isLong(JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_NUMBER_INT) && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
+    }
+
+    private long whole(JsonParser json, Schema schema, long min, long max) throws IOException {
+        require(json, schema, json.currentToken().isNumeric());
+        long value = isLong(json) ? json.getLongValue() : Numbers.int64(json.getText());
+        if (value < min || value > max) {
+            throw refuse(json, "is outside the range of " + name(schema) + ": correct the record or its schema");
+        }
+        return value;
+    }
+
+    /** JSON has no notation for these numbers, so they are written as strings. */
+    private double notFinite(JsonParser json, Schema schema) throws IOException {
+        return switch (require(json, schema, JsonToken.VALUE_STRING).getText()) {
+            case "NaN" -> Double.NaN;
+            case "Infinity" -> Double.POSITIVE_INFINITY;
+            case "-Infinity" -> Double.NEGATIVE_INFINITY;
+            default -> throw mismatch(json, schema);
+        };
+    }
+
+    private BigDecimal decimal(JsonParser json, Schema schema) throws IOException {
+        if (json.currentToken().isNumeric()) {
+            return Numbers.decimal(json.getText());
+        }
+        byte[] unscaled = bytes(json, schema);
+        if (unscaled.length == 0) {
+            throw refuse(json, "is an empty string: write a number, or null");
+        }
+        return Decimal.toLogical(schema, unscaled);
+    }
+
+    private byte[] bytes(JsonParser json, Schema schema) throws IOException {
+        String text = require(json, schema, JsonToken.VALUE_STRING).getText();
+        try {
+            return Base64Variants.getDefaultVariant().decode(text.trim());
+        } catch (IllegalArgumentException e) { // Its message quotes the record.
+            throw refuse(json, "is not Base64, but its type is " + name(schema) + ": correct the record or its schema");
+        }
+    }
+
+    private List<@Nullable Object> array(JsonParser json, @Nullable Schema items) throws IOException {
+        List<@Nullable Object> list = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            list.add(read(json, items));
+        }
+        return list;
+    }
+
+    private Map<@Nullable Object, @Nullable Object> object(JsonParser json, @Nullable Schema values)
+            throws IOException {
+        Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            json.nextToken();
+            put(json, map, name, read(json, values));
+        }
+        return map;
+    }
+
+    private Map<@Nullable Object, @Nullable Object> pairs(JsonParser json, Schema schema) throws IOException {
+        Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            requirePair(json, json.isExpectedStartArrayToken() && json.nextToken() != JsonToken.END_ARRAY);
+            Object key = read(json, schema.keySchema());
+            requirePair(json, json.nextToken() != JsonToken.END_ARRAY);
+            put(json, map, key, read(json, schema.valueSchema()));
+            requirePair(json, json.nextToken() == JsonToken.END_ARRAY);
+        }
+        return map;
+    }
+
+    private void requirePair(JsonParser json, boolean condition) {
+        if (!condition) {
+            throw refuse(json, "is a map whose keys are no strings: write each entry as [key, value]");
+        }
+    }
+
+    private void put(
+            JsonParser json,
+            Map<@Nullable Object, @Nullable Object> map,
+            @Nullable Object key,
+            @Nullable Object value) {
+        int size = map.size();
+        Object earlier = map.put(key, value);
+        if (map.size() == size) {
+            requireSame(json, earlier, value);
+        }
+    }
+
+    private void requireSame(JsonParser json, @Nullable Object earlier, @Nullable Object value) {
+        if (!Objects.deepEquals(earlier, value)) {
+            throw refuse(json, "has two values under one name: remove one");
+        }
+    }
+
+    private Struct struct(JsonParser json, Schema schema) throws IOException {
+        List<Field> fields = schema.fields();
+        @Nullable Object[] values = new Object[fields.size()];
+        Arrays.fill(values, ABSENT);
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            Field field = schema.field(name);
+            JsonToken token = json.nextToken();
+            if (field != null) {
+                Object value = read(json, field.schema());
+                if (values[field.index()] != ABSENT) {
+                    requireSame(json, values[field.index()], value);
+                }
+                values[field.index()] = value;
+            } else if (token != JsonToken.VALUE_NULL) {
+                throw refuse(json, "is not in the schema: add it there, or remove it from the record");
+            }
+        }
+        var struct = new Struct(schema.schema());
+        for (Field field : fields) {
+            Object value = values[field.index()];
+            if (value == ABSENT && !allowsNull(field.schema())) {
+                throw refuse(json, "lacks the required field " + field.name() + ": make it optional in the schema");
+            }
+            struct.put(field, value == ABSENT ? forNull(field.schema()) : value);
+        }
+        return struct;
+    }
+
+    private JsonParser require(JsonParser json, Schema schema, JsonToken token) {
+        return require(json, schema, json.hasToken(token));
+    }
+
+    private JsonParser require(JsonParser json, Schema schema, boolean fits) {
+        if (!fits) {
+            throw mismatch(json, schema);
+        }
+        return json;
+    }
+
+    private DataException mismatch(JsonParser json, Schema schema) {
+        String found =
+                switch (json.currentToken()) {
+                    case START_OBJECT -> "an object";
+                    case START_ARRAY -> "an array";
+                    case VALUE_STRING -> "a string";
+                    case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+                    default -> "a number";
+                };
+        return refuse(json, "is " + found + ", but its type is " + name(schema) + ": correct the record or its schema");
+    }
+
+    private static String name(Schema schema) {
+        return schema.type().getName() + (schema.name() == null ? "" : " (" + schema.name() + ")");
+    }
+
+    private DataException refuse(JsonParser json, String problem) {
+        return place.refuse(json.getParsingContext(), problem);
+    }
+}

@@ -1,0 +1,5 @@
+/** Converts between Connect's data and the format of Kafka's JSON converter, without changing a value. */
+@Deterministic
+package dev.millrace.connect.json;
+
+import dev.millrace.connect.statemachine.Deterministic;
