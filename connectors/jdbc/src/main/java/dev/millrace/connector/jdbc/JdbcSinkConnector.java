@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.jdbc.sink.Settings;
+import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.connector.values.SettingException;
 import java.util.Collections;
 import java.util.List;
@@ -64,16 +66,7 @@ public final class JdbcSinkConnector extends SinkConnector {
     /** Changes the offsets in the database too, because they override the worker's. */
     @Override
     public boolean alterOffsets(Map<String, String> settings, Map<TopicPartition, Long> offsets) {
-        JdbcSinkConfig config = new JdbcSinkConfig(settings);
-        if (config.exactlyOnce()) {
-            try (Database database = Database.connect(config.connection())) {
-                SinkOffsets stored = new SinkOffsets(database, config);
-                database.attempt(JdbcSinkTask.FAILED, () -> {
-                    stored.createTable();
-                    stored.alter(offsets);
-                });
-            }
-        }
+        Sink.alterOffsets(new JdbcSinkConfig(settings), offsets);
         return true;
     }
 }

@@ -1,2 +1,2 @@
-/** The JDBC sink as a Connect plugin: settings, connection, and the transactions that write batches. */
+/** The plugin's classes that configs name. */
 package dev.millrace.connector.jdbc;

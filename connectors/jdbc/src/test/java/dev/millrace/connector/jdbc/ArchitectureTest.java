@@ -29,7 +29,23 @@ class ArchitectureTest {
             .resideInAPackage("dev.millrace.connector.jdbc.database")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.millrace.connector.jdbc", "dev.millrace.connector.jdbc.source..");
+            .resideInAnyPackage("dev.millrace.connector.jdbc", "..jdbc.source..", "..jdbc.sink..");
+
+    @ArchTest
+    static final ArchRule the_sink_does_not_know_the_source = noClasses()
+            .that()
+            .resideInAPackage("..jdbc.sink..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..jdbc.source..");
+
+    @ArchTest
+    static final ArchRule the_source_does_not_know_the_sink = noClasses()
+            .that()
+            .resideInAPackage("..jdbc.source..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..jdbc.sink..");
 
     @ArchTest
     static final ArchRule scans_have_no_connection_thread_or_clock = noClasses()

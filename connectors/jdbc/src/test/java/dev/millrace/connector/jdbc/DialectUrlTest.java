@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import java.sql.SQLException;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
@@ -27,7 +28,7 @@ class DialectUrlTest {
         SQLException failure =
                 new SQLException("RSA public key is not available client side (option serverRsaPublicKeyFile not set)");
 
-        assertThat(config.explain(failure)).contains("add sslMode=verify-full to the URL");
+        assertThat(config.connection().explain(failure)).contains("add sslMode=verify-full to the URL");
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sql.Change;

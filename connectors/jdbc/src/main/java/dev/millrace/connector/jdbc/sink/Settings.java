@@ -1,11 +1,11 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The definitions of the settings. Names are those of the widely used JDBC sinks where these have the setting. */
-final class Settings {
+public final class Settings {
 
     static final String NAME = "name";
     static final String INSERT_MODE = "insert.mode";
@@ -32,7 +32,7 @@ final class Settings {
     static final String OFFSETS_TABLE = "exactly.once.table";
     static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
 
-    static final ConfigDef DEFINITION = ConnectionConfig.define(new ConfigDef())
+    public static final ConfigDef DEFINITION = ConnectionConfig.define(new ConfigDef())
             .define(
                     INSERT_MODE,
                     ConfigDef.Type.STRING,

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import java.util.ArrayList;
 import java.util.Collection;

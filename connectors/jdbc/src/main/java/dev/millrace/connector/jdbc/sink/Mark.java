@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;

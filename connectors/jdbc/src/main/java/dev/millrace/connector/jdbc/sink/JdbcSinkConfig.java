@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
@@ -28,7 +28,7 @@ import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
-final class JdbcSinkConfig {
+public final class JdbcSinkConfig {
 
     /** The effect of a record with a value. */
     enum InsertMode {
@@ -48,7 +48,7 @@ final class JdbcSinkConfig {
      *
      * @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy
      */
-    JdbcSinkConfig(Map<String, String> properties) {
+    public JdbcSinkConfig(Map<String, String> properties) {
         this.settings = new AbstractConfig(Settings.DEFINITION, properties, false);
         this.connector = properties.getOrDefault(Settings.NAME, "");
         this.connection = new ConnectionConfig(settings);
@@ -84,16 +84,16 @@ final class JdbcSinkConfig {
         return connector;
     }
 
-    ConnectionConfig connection() {
+    public ConnectionConfig connection() {
         return connection;
     }
 
-    Dialect dialect() {
+    public Dialect dialect() {
         return connection.dialect();
     }
 
     /** Returns the zone in which moments are stored. */
-    ZoneId zone() {
+    public ZoneId zone() {
         return connection.zone();
     }
 
@@ -151,7 +151,7 @@ final class JdbcSinkConfig {
         return settings.getBoolean(Settings.EXACTLY_ONCE);
     }
 
-    TableName offsetsTable() {
+    public TableName offsetsTable() {
         try {
             return TableName.of(settings.getString(Settings.OFFSETS_TABLE), "");
         } catch (IllegalArgumentException e) {

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc;
+package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
