@@ -161,7 +161,7 @@ public enum LogicalType {
                     Times.isInfinite(value)
                             ? value
                             : Times.toInstant(value, ZoneOffset.UTC).toString();
-                case ISO_DATE -> Times.toDate(value, ZoneOffset.UTC) + "Z";
+                case ISO_DATE -> Times.toDate(withoutZ(value), ZoneOffset.UTC) + "Z";
                 case ISO_TIME -> zoned(Times.toTime(value, ZoneOffset.UTC).atOffset(ZoneOffset.UTC));
                 case VARIABLE_SCALE_DECIMAL -> struct(schema, Numbers.toDecimal(value));
                 case BITS -> reversed(Conversions.toBytes(value));
