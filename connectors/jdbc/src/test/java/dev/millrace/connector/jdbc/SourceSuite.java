@@ -5,6 +5,7 @@ import static dev.millrace.connector.jdbc.TestSource.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.values.KeyColumn;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
@@ -92,6 +93,31 @@ abstract class SourceSuite extends SourceFixture {
         assertThat(key.schema().fields())
                 .extracting(part -> key.get(part))
                 .containsExactly("b", at("2024-01-01T00:00:00Z"));
+    }
+
+    @Test
+    void names_the_column_of_a_key_that_is_a_single_value() {
+        sql("create table orders (number int primary key)", "insert into orders values (7)");
+        SourceRecord record = source.set("mode=incrementing", "pk.mode=record_key")
+                .start()
+                .read(1)
+                .get(0);
+        assertThat(record.key()).hasToString("7");
+        assertThat(KeyColumn.of(record)).isEqualToIgnoringCase("number");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bulk", "incrementing"})
+    void reads_parents_to_their_end_before_their_children(String mode) {
+        sql(
+                "create table shops (id int primary key, owner int, foreign key (owner) references shops (id))",
+                "create table orders (id int primary key, shop int, foreign key (shop) references shops (id))",
+                "create table items (id int primary key, part int, foreign key (part) references orders (id))",
+                "insert into shops values (1, null), (2, 1), (3, 1)",
+                "insert into orders values (4, 3), (5, 3), (6, 3)",
+                "insert into items values (7, 6), (8, 6)");
+        source.set("mode=" + mode, "poll.interval.ms=-1", "batch.max.rows=1");
+        assertThat(ids(readWithRestarts(8))).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
     }
 
     @Test

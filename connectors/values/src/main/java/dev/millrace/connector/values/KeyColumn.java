@@ -1,6 +1,10 @@
 package dev.millrace.connector.values;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.regex.Pattern;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +16,30 @@ public final class KeyColumn {
 
     public static final String HEADER = "__key.column";
 
+    /** Connect's default header converter reads other names, such as 007 or null, as values of other types. */
+    private static final Pattern PLAIN = Pattern.compile("(?is)(?!true|false|null)[\\p{L}_].*");
+
+    private static final String QUOTE = "\"";
+
     private KeyColumn() {}
+
+    /** Returns the header for a column. A name that could be read as something other than text is in double quotes. */
+    public static Header header(String name) {
+        return new ConnectHeaders()
+                .addString(HEADER, PLAIN.matcher(name).matches() ? name : QUOTE + name + QUOTE)
+                .lastWithName(HEADER);
+    }
 
     /** Returns the name that the record's source has given; null without one. */
     public static @Nullable String of(ConnectRecord<?> record) {
         Header header = record.headers().lastWithName(HEADER);
-        // Connect's default header converter reads a name such as 2026 as a number.
-        return header == null || header.value() == null ? null : header.value().toString();
+        if (header == null || header.value() == null) {
+            return null;
+        }
+        String text = header.value() instanceof byte[] bytes
+                ? new String(bytes, UTF_8)
+                : header.value().toString();
+        boolean isQuoted = text.length() > 1 && text.startsWith(QUOTE) && text.endsWith(QUOTE);
+        return isQuoted ? text.substring(1, text.length() - 1) : text;
     }
 }

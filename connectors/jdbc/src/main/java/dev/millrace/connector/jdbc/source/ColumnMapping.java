@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.jdbc.sql.Printable;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.regex.Pattern;

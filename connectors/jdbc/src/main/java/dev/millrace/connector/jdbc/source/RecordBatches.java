@@ -44,14 +44,16 @@ final class RecordBatches implements Cursor.Output {
                 offset = offsets.write(isLast ? after : Position.after(row.key()));
             }
             SchemaAndValue key = keys.of(row.value());
-            batch.add(new SourceRecord(
+            SourceRecord record = new SourceRecord(
                     partition,
                     offset,
                     topic,
                     key.schema(),
                     key.value(),
                     row.value().schema(),
-                    row.value()));
+                    row.value());
+            keys.addName(record.headers());
+            batch.add(record);
             if (isLast || (endsGroup && batch.size() >= batchRows)) {
                 batches.accept(batch);
                 batch = new ArrayList<>();

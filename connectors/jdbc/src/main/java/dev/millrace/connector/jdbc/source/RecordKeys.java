@@ -1,21 +1,33 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.values.KeyColumn;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a record's key from its value: none, the value of one field, or a struct of several. */
 final class RecordKeys {
 
     private final List<String> fields;
+    private final @Nullable Header column;
     private @Nullable Schema valueSchema;
     private @Nullable Schema keySchema;
 
     RecordKeys(List<String> fields) {
         this.fields = fields;
+        this.column = fields.size() == 1 ? KeyColumn.header(fields.get(0)) : null;
+    }
+
+    /** Adds the name of a key that is a single value. */
+    void addName(Headers headers) {
+        if (column != null) {
+            headers.add(column);
+        }
     }
 
     SchemaAndValue of(Struct value) {

@@ -59,11 +59,11 @@ final class ScanFactory {
     }
 
     /**
-     * Builds the scans of a table, or of the query for null.
+     * Builds the source of a table, or of the query for null.
      *
      * @throws SettingException when the settings don't fit the relation
      */
-    List<Scan> open(@Nullable QualifiedName table) {
+    Source open(@Nullable QualifiedName table) {
         Relation relation =
                 table == null ? relations.ofQuery(requireNonNull(config.query)) : relations.ofTable(table.name());
         ScanPlanner planner = new ScanPlanner(config, session.dialect(), table, relation);
@@ -77,9 +77,10 @@ final class ScanFactory {
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
         RecordKeys keys = new RecordKeys(planner.recordKey());
-        return planner.plan(taskStart).stream()
+        List<Scan> scans = planner.plan(taskStart).stream()
                 .map(plan -> scan(relation, plan, keys))
                 .toList();
+        return new Source(relation.toString(), relation.table(), relation.parents(), scans);
     }
 
     private Scan scan(Relation relation, ScanPlan plan, RecordKeys keys) {

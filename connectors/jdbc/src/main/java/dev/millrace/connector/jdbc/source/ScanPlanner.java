@@ -10,7 +10,7 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
-import dev.millrace.connector.jdbc.sql.Printable;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
@@ -24,7 +23,7 @@ final class ScanScheduler {
     private final Database database;
     private final TableDiscovery discovery;
     private final InstantSource clock;
-    private final Deque<TableDiscovery.Source> turns = new ArrayDeque<>();
+    private final Deque<Source> turns = new ArrayDeque<>();
 
     /** Sources whose last query was refused. They get one more try: a table can be missing for a moment while it is altered. */
     private final Set<String> refused = new HashSet<>();
@@ -58,15 +57,11 @@ final class ScanScheduler {
         if (!turnHasFailed) {
             failures = 0;
         }
-        return scans().mapToLong(Scan::dueAtMs).reduce(searchAtMs, Math::min) - clock.millis();
+        return discovery.sources().stream().mapToLong(Source::dueAtMs).reduce(searchAtMs, Math::min) - clock.millis();
     }
 
     boolean isCaughtUp() {
-        return failures == 0 && scans().allMatch(Scan::isCaughtUp);
-    }
-
-    private Stream<Scan> scans() {
-        return discovery.sources().stream().flatMap(source -> source.scans().stream());
+        return failures == 0 && discovery.sources().stream().allMatch(Source::isCaughtUp);
     }
 
     private void searchIfDue() {
@@ -76,13 +71,9 @@ final class ScanScheduler {
         }
     }
 
-    private void read(TableDiscovery.Source source) {
+    private void read(Source source) {
         try {
-            for (Scan scan : source.scans()) {
-                if (scan.dueAtMs() <= clock.millis()) {
-                    scan.step();
-                }
-            }
+            source.step(clock.millis());
             refused.remove(source.name());
         } catch (JdbiException e) {
             if (database.isTransient(e)) {

@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
-import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,9 +24,6 @@ final class TableDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(TableDiscovery.class);
     private static final int LISTED_TABLES_MAX = 10;
 
-    /** A table or the query, with its scans. */
-    record Source(String name, List<Scan> scans) {}
-
     private final SourceConfig config;
     private final Relations relations;
     private final ScanFactory factory;
@@ -36,6 +32,7 @@ final class TableDiscovery {
     /** The query's key is null. */
     private final Map<@Nullable QualifiedName, Source> sources = new LinkedHashMap<>();
 
+    private List<Source> ordered = List.of();
     private boolean started;
 
     TableDiscovery(SourceConfig config, Relations relations, ScanFactory factory) {
@@ -44,8 +41,9 @@ final class TableDiscovery {
         this.factory = factory;
     }
 
+    /** Returns the sources, parents before their children. */
     List<Source> sources() {
-        return List.copyOf(sources.values());
+        return ordered;
     }
 
     /** Adds new tables and removes dropped ones. The first search refuses settings with which no table can be read. */
@@ -63,6 +61,7 @@ final class TableDiscovery {
         } else if (!started) {
             sources.put(null, open(null));
         }
+        ordered = Source.parentsFirst(sources.values());
         started = true;
     }
 
@@ -132,7 +131,7 @@ final class TableDiscovery {
         String name = table == null ? "the query" : "table " + table;
         Database database = relations.session().database();
         try {
-            return new Source(name, factory.open(table));
+            return factory.open(table);
         } catch (JdbiException e) {
             throw database.isTransient(e) ? e : new UnreadableException(name, database, e);
         } catch (ConnectException e) {

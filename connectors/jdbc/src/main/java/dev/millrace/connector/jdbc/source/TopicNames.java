@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.jdbc.sql.Printable;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
-import dev.millrace.connector.jdbc.sql.Moments;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -78,7 +77,7 @@ final class MySqlSourceDialect implements SourceDialect {
             }
             case DATE -> {
                 String text = row.getString(column);
-                yield text == null || text.equals("0000-00-00") ? null : Moments.read(text);
+                yield text == null || text.equals("0000-00-00") ? null : LooseValues.dated(text);
             }
             case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
                 java.sql.Timestamp timestamp = row.getTimestamp(column, utc);

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.Moments;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
 import dev.millrace.connector.jdbc.sql.SqliteDialect;
@@ -12,11 +11,21 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one kind of database. The default methods are standard SQL and JDBC. One thread at a time. */
 public interface SourceDialect {
+
+    /** Standard SQL's timestamp, with at most six digits after the second. */
+    DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
+            .appendPattern("uuuu-MM-dd HH:mm:ss")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 6, true)
+            .toFormatter(Locale.ROOT);
 
     static SourceDialect of(Dialect dialect) {
         if (dialect instanceof PostgresDialect) {
@@ -77,7 +86,7 @@ public interface SourceDialect {
 
     /** Returns a local time as text to compare with a {@link #sortableMoment}. */
     default String moment(LocalDateTime time) {
-        return Moments.write(time);
+        return TIMESTAMP.format(time);
     }
 
     /** Returns an instant as text to compare with a column that holds instants. */

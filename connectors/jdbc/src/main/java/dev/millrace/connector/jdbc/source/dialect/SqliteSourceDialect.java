@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
-import dev.millrace.connector.jdbc.sql.Moments;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -74,10 +73,9 @@ final class SqliteSourceDialect implements SourceDialect {
     }
 
     private static Object dated(Object value, ValueKind kind) {
-        Object moment = value instanceof Number number ? instant(number) : Moments.read(value.toString());
-        if (moment instanceof Instant instant) {
-            return instant.atOffset(ZoneOffset.UTC);
-        }
+        Object moment = value instanceof Number number
+                ? instant(number).atOffset(ZoneOffset.UTC)
+                : LooseValues.dated(value.toString());
         return kind == ValueKind.TIMESTAMP && moment instanceof LocalDate date ? date.atStartOfDay() : moment;
     }
 

@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
-import dev.millrace.connector.jdbc.sql.Printable;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param sql the quoted name, or the query
  * @param primaryKey its columns in order; empty if there is none
  * @param enums columns that sort by position and may compare as text, and so can't divide rows into pages
+ * @param parents the tables that its foreign keys refer to
  */
 public record Relation(
-        @Nullable TableName table, String sql, List<ResultColumn> columns, List<String> primaryKey, Set<String> enums) {
+        @Nullable TableName table,
+        String sql,
+        List<ResultColumn> columns,
+        List<String> primaryKey,
+        Set<String> enums,
+        Set<TableName> parents) {
 
     /** The relation's name in statements. */
     public static final String ALIAS = "t";

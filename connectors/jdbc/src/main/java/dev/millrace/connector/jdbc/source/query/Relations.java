@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,8 +44,7 @@ public record Relations(Session session, Dialect dialect) {
                     String name = rows.getString("TABLE_NAME");
                     boolean system = schema != null && SYSTEM_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT));
                     if (!system && types.contains(Catalog.tableType(rows))) {
-                        tables.add(new QualifiedName(
-                                database, new TableName(schema == null ? List.of(name) : List.of(schema, name))));
+                        tables.add(new QualifiedName(database, name(schema, name)));
                     }
                 }
             }
@@ -53,12 +53,13 @@ public record Relations(Session session, Dialect dialect) {
     }
 
     public Relation ofQuery(String query) {
-        return new Relation(null, query, columns(Relation.from(null, query), Set.of()), List.of(), Set.of());
+        return new Relation(null, query, columns(Relation.from(null, query), Set.of()), List.of(), Set.of(), Set.of());
     }
 
     public Relation ofTable(TableName table) {
         Set<String> required = new HashSet<>();
         Set<String> enums = new HashSet<>();
+        Set<TableName> parents = new LinkedHashSet<>();
         List<String> primaryKey = session.database().call(handle -> {
             Catalog.Table found =
                     Catalog.find(handle.getConnection(), dialect, table, Set.of("TABLE", "PARTITIONED TABLE"));
@@ -73,11 +74,12 @@ public record Relations(Session session, Dialect dialect) {
                     enums.add(name);
                 }
             });
+            parents.addAll(parents(handle.getConnection().getMetaData(), table));
             return primaryKey(handle.getConnection().getMetaData(), table);
         });
         required.addAll(primaryKey);
         String sql = dialect.quote(table);
-        return new Relation(table, sql, columns(Relation.from(table, sql), required), primaryKey, enums);
+        return new Relation(table, sql, columns(Relation.from(table, sql), required), primaryKey, enums, parents);
     }
 
     /** Returns whether a row fulfils the condition. */
@@ -94,7 +96,7 @@ public record Relations(Session session, Dialect dialect) {
     }
 
     private List<String> primaryKey(DatabaseMetaData metadata, TableName table) throws SQLException {
-        String schema = table.parts().size() > 1 ? table.parts().get(0) : null;
+        String schema = schemaOf(table);
         Map<Integer, String> columns = new TreeMap<>();
         try (ResultSet rows = dialect.schemasAreCatalogs()
                 ? metadata.getPrimaryKeys(schema, null, table.table())
@@ -104,5 +106,27 @@ public record Relations(Session session, Dialect dialect) {
             }
         }
         return List.copyOf(columns.values());
+    }
+
+    private List<TableName> parents(DatabaseMetaData metadata, TableName table) throws SQLException {
+        String schema = schemaOf(table);
+        List<TableName> parents = new ArrayList<>();
+        try (ResultSet rows = dialect.schemasAreCatalogs()
+                ? metadata.getImportedKeys(schema, null, table.table())
+                : metadata.getImportedKeys(null, schema, table.table())) {
+            while (rows.next()) {
+                String parentSchema = rows.getString(dialect.schemasAreCatalogs() ? "PKTABLE_CAT" : "PKTABLE_SCHEM");
+                parents.add(name(schema == null ? null : parentSchema, rows.getString("PKTABLE_NAME")));
+            }
+        }
+        return parents;
+    }
+
+    private static @Nullable String schemaOf(TableName table) {
+        return table.parts().size() > 1 ? table.parts().get(0) : null;
+    }
+
+    private static TableName name(@Nullable String schema, String table) {
+        return new TableName(schema == null ? List.of(table) : List.of(schema, table));
     }
 }

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.sql.Printable;
+import dev.millrace.connector.values.Printable;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;

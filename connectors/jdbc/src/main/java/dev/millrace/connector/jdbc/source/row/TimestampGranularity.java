@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.sql.Debezium;
+import dev.millrace.connector.values.LogicalType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -30,8 +30,8 @@ public enum TimestampGranularity {
     FieldType fieldType() {
         return switch (this) {
             case CONNECT_LOGICAL -> FieldType.of(Timestamp.builder(), Instant.class, Date::from);
-            case MICROS_LONG -> number(Debezium.MICRO_TIMESTAMP, MICROS);
-            case NANOS_LONG -> number(Debezium.NANO_TIMESTAMP, NANOS);
+            case MICROS_LONG -> number(LogicalType.MICRO_TIMESTAMP, MICROS);
+            case NANOS_LONG -> number(LogicalType.NANO_TIMESTAMP, NANOS);
             case MICROS_STRING -> digits(MICROS);
             case NANOS_STRING -> digits(NANOS);
             case MICROS_ISO_DATETIME_STRING -> iso(MICROS);
@@ -39,8 +39,8 @@ public enum TimestampGranularity {
         };
     }
 
-    private static FieldType number(String name, int scale) {
-        return FieldType.of(SchemaBuilder.int64().name(name), Instant.class, instant -> {
+    private static FieldType number(LogicalType type, int scale) {
+        return FieldType.of(type.builder(), Instant.class, instant -> {
             BigInteger number = since1970(instant, scale);
             if (number.bitLength() >= Long.SIZE) {
                 throw new ConnectException(
@@ -58,7 +58,7 @@ public enum TimestampGranularity {
     private static FieldType iso(int scale) {
         DateTimeFormatter format =
                 new DateTimeFormatterBuilder().appendInstant(scale).toFormatter(Locale.ROOT);
-        return FieldType.of(SchemaBuilder.string().name(Debezium.ZONED_TIMESTAMP), Instant.class, format::format);
+        return FieldType.of(LogicalType.ZONED_TIMESTAMP.builder(), Instant.class, format::format);
     }
 
     private static BigInteger since1970(Instant instant, int scale) {

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.sql.Debezium;
+import dev.millrace.connector.values.LogicalType;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -39,7 +39,7 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                     case FLOAT64 -> FieldType.unchanged(SchemaBuilder.float64());
                     case DECIMAL -> numeric.fieldType(column);
                     case TEXT -> FieldType.unchanged(SchemaBuilder.string());
-                    case JSON -> FieldType.unchanged(SchemaBuilder.string().name(Debezium.JSON));
+                    case JSON -> FieldType.unchanged(LogicalType.JSON.builder());
                     case BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
                     case DATE ->
                         FieldType.of(

@@ -1,0 +1,106 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A table or the query, with its scans. A table's first round begins after those of its parents. Reading thread only. */
+final class Source {
+
+    private final String name;
+    private final @Nullable TableName table;
+    private final Set<TableName> references;
+    private final List<Scan> scans;
+    private final List<Source> parents = new ArrayList<>();
+    private boolean hasBeenRead;
+
+    /**
+     * Creates the source.
+     *
+     * @param table null for the query
+     * @param references the tables that its foreign keys refer to
+     */
+    Source(String name, @Nullable TableName table, Set<TableName> references, List<Scan> scans) {
+        this.name = name;
+        this.table = table;
+        this.references = references;
+        this.scans = scans;
+    }
+
+    /** Links the sources to their parents and returns them with the parents first. A cycle loses the key that closes it. */
+    static List<Source> parentsFirst(Collection<Source> sources) {
+        Map<String, Source> byTable = new HashMap<>();
+        for (Source source : sources) {
+            if (source.table != null) {
+                byTable.put(folded(source.table), source);
+            }
+        }
+        Set<Source> visited = new HashSet<>();
+        Set<Source> ordered = new LinkedHashSet<>();
+        sources.forEach(source -> source.visit(byTable, visited, ordered));
+        return List.copyOf(ordered);
+    }
+
+    private void visit(Map<String, Source> byTable, Set<Source> visited, Set<Source> ordered) {
+        if (!visited.add(this)) {
+            return;
+        }
+        parents.clear();
+        for (TableName reference : references) {
+            Source parent = byTable.get(folded(reference));
+            if (parent != null) {
+                parent.visit(byTable, visited, ordered);
+                if (ordered.contains(parent)) {
+                    parents.add(parent);
+                }
+            }
+        }
+        ordered.add(this);
+    }
+
+    /** SQLite reports a parent's name as the foreign key spells it. */
+    private static String folded(TableName table) {
+        return String.join(".", table.parts()).toLowerCase(Locale.ROOT);
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns when the next step is due; never, while the source waits for a parent. */
+    long dueAtMs() {
+        return waitsForParent()
+                ? Long.MAX_VALUE
+                : scans.stream().mapToLong(Scan::dueAtMs).reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Runs one step of each scan that is due. */
+    void step(long nowMs) {
+        if (waitsForParent()) {
+            return;
+        }
+        for (Scan scan : scans) {
+            if (scan.dueAtMs() <= nowMs) {
+                scan.step();
+            }
+        }
+        hasBeenRead |= isCaughtUp();
+    }
+
+    boolean isCaughtUp() {
+        return scans.stream().allMatch(Scan::isCaughtUp);
+    }
+
+    private boolean waitsForParent() {
+        return !hasBeenRead && parents.stream().anyMatch(parent -> !parent.hasBeenRead);
+    }
+}
