@@ -1,9 +1,11 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.config.CsvSourceConfig;
-import dev.millrace.connector.csv.config.InputFiles;
-import dev.millrace.connector.csv.config.Settings;
-import dev.millrace.connector.csv.offset.FilePosition;
+import dev.millrace.connector.csv.source.CsvFile;
+import dev.millrace.connector.csv.source.TaskShare;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.InputFiles;
+import dev.millrace.connector.csv.source.config.Settings;
+import dev.millrace.connector.csv.source.offset.FilePosition;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

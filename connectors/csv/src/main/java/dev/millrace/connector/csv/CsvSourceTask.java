@@ -1,7 +1,9 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.config.CsvSourceConfig;
-import dev.millrace.connector.csv.config.Settings;
+import dev.millrace.connector.csv.source.FileQueue;
+import dev.millrace.connector.csv.source.FileRecords;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.Settings;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.offset.RecordOffset;
+import dev.millrace.connector.csv.source.offset.RecordOffset;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,15 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.config.CsvSourceConfig;
-import dev.millrace.connector.csv.config.FileSettings;
-import dev.millrace.connector.csv.config.InputFiles;
-import dev.millrace.connector.csv.config.SchemaSettings;
-import dev.millrace.connector.csv.config.Settings;
-import dev.millrace.connector.csv.file.FileLook;
-import dev.millrace.connector.csv.offset.KnownFile;
-import dev.millrace.connector.csv.row.FoundType;
+import dev.millrace.connector.csv.source.CsvFile;
+import dev.millrace.connector.csv.source.FileRecords;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.FileSettings;
+import dev.millrace.connector.csv.source.config.InputFiles;
+import dev.millrace.connector.csv.source.config.SchemaSettings;
+import dev.millrace.connector.csv.source.config.Settings;
+import dev.millrace.connector.csv.source.file.FileLook;
+import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.csv.source.row.FoundType;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;

@@ -1,2 +1,2 @@
-/** The plugin's connectors, and the source's task with its queue of files. */
+/** The classes that users and stored configs name: the connectors, the source's tasks and the preview. */
 package dev.millrace.connector.csv;

@@ -17,17 +17,26 @@ class ArchitectureTest {
             slices().matching("dev.millrace.connector.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule source_and_sink_share_only_the_format =
+            slices().matching("dev.millrace.connector.csv.(s*)..").should().notDependOnEachOther();
+
+    @ArchTest
     static final ArchRule rows_know_nothing_of_the_plugin_around_them = noClasses()
             .that()
-            .resideInAPackage("dev.millrace.connector.csv.row")
+            .resideInAnyPackage("..csv.source.row", "..csv.format")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.millrace.connector.csv", "..csv.config", "..csv.file", "..csv.offset");
+            .resideInAnyPackage(
+                    "dev.millrace.connector.csv",
+                    "..csv.source",
+                    "..source.config",
+                    "..source.file",
+                    "..source.offset");
 
     @ArchTest
     static final ArchRule rows_open_no_file_start_no_thread_and_read_no_clock = noClasses()
             .that()
-            .resideInAPackage("dev.millrace.connector.csv.row")
+            .resideInAnyPackage("..csv.source.row", "..csv.format")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.nio.file..", "java.util.concurrent.locks..")

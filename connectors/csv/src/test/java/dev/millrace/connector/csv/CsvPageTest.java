@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv;
 
 import dev.millrace.connector.contract.SettingsTable;
-import dev.millrace.connector.csv.config.Settings;
+import dev.millrace.connector.csv.source.config.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

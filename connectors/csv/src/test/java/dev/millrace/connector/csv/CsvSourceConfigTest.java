@@ -6,7 +6,7 @@ import static java.util.Arrays.asList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

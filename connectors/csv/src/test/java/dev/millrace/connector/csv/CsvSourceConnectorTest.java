@@ -4,7 +4,8 @@ import static dev.millrace.connector.csv.Run.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.offset.FilePosition;
+import dev.millrace.connector.csv.source.TaskShare;
+import dev.millrace.connector.csv.source.offset.FilePosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

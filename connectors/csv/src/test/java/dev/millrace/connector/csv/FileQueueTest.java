@@ -5,9 +5,10 @@ import static dev.millrace.connector.csv.Run.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.config.InputFiles;
-import dev.millrace.connector.csv.offset.FilePosition;
-import dev.millrace.connector.csv.offset.KnownFile;
+import dev.millrace.connector.csv.source.TaskShare;
+import dev.millrace.connector.csv.source.config.InputFiles;
+import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.csv.source.offset.KnownFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

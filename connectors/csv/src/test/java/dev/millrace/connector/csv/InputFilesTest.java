@@ -3,7 +3,7 @@ package dev.millrace.connector.csv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.config.InputFiles;
+import dev.millrace.connector.csv.source.config.InputFiles;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

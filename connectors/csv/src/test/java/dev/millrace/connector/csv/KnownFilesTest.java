@@ -2,12 +2,12 @@ package dev.millrace.connector.csv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.csv.file.FileId;
-import dev.millrace.connector.csv.file.FileLook;
-import dev.millrace.connector.csv.offset.FilePosition;
-import dev.millrace.connector.csv.offset.KnownFile;
-import dev.millrace.connector.csv.offset.KnownFiles;
-import dev.millrace.connector.csv.row.TableStart;
+import dev.millrace.connector.csv.source.file.FileId;
+import dev.millrace.connector.csv.source.file.FileLook;
+import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.csv.source.offset.KnownFiles;
+import dev.millrace.connector.csv.source.row.TableStart;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.millrace.connector.datagen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connector.datagen.source.Batches;
+import dev.millrace.connector.datagen.source.DatagenSourceConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

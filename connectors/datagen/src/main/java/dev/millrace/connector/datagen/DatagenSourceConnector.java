@@ -1,5 +1,8 @@
 package dev.millrace.connector.datagen;
 
+import dev.millrace.connector.datagen.source.DatagenSettings;
+import dev.millrace.connector.datagen.source.DatagenSourceConfig;
+import dev.millrace.connector.datagen.source.Shard;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Map;

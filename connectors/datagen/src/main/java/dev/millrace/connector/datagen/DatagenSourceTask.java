@@ -1,5 +1,8 @@
 package dev.millrace.connector.datagen;
 
+import dev.millrace.connector.datagen.source.Batches;
+import dev.millrace.connector.datagen.source.DatagenSourceConfig;
+import dev.millrace.connector.datagen.source.Shard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,2 +1,2 @@
-/** The datagen source as a Connect plugin: settings, shards, offsets and pacing. */
+/** The classes that users and stored configs name: the connector and its task. */
 package dev.millrace.connector.datagen;

@@ -35,7 +35,7 @@ class ArchitectureTest {
             .resideInAPackage("..description")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.millrace.connector.datagen", "java.nio.file..")
+            .resideInAnyPackage("dev.millrace.connector.datagen", "..datagen.source", "java.nio.file..")
             .orShould()
             .dependOnClassesThat()
             .belongToAnyOf(Thread.class, System.class, Random.class);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.contract.SettingsTable;
-import dev.millrace.connector.datagen.description.Description;
+import dev.millrace.connector.datagen.source.DatagenSourceConfig;
+import dev.millrace.connector.datagen.source.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

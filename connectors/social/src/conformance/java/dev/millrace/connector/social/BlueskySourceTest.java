@@ -3,7 +3,7 @@ package dev.millrace.connector.social;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.social.source.feed.Json;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

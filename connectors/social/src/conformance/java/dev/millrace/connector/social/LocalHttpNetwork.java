@@ -2,7 +2,7 @@ package dev.millrace.connector.social;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.social.source.feed.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

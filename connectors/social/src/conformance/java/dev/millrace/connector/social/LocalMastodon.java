@@ -1,7 +1,7 @@
 package dev.millrace.connector.social;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.social.source.feed.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.millrace.connector.social;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.social.source.feed.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

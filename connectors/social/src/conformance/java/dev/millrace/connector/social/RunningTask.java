@@ -2,7 +2,7 @@ package dev.millrace.connector.social;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.connector.social.feed.Time;
+import dev.millrace.connector.social.source.feed.Time;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +20,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /** A started task whose waits are recorded instead of slept. */
-final class RunningTask implements SourceTaskContext, OffsetStorageReader, Time, AutoCloseable {
+public final class RunningTask implements SourceTaskContext, OffsetStorageReader, Time, AutoCloseable {
 
     final List<Long> delaysMs = new CopyOnWriteArrayList<>();
 
@@ -42,7 +42,7 @@ final class RunningTask implements SourceTaskContext, OffsetStorageReader, Time,
         return Integer.parseInt(((Struct) record.value()).getString("text").split(" ")[0]);
     }
 
-    static void waitUntil(java.util.concurrent.Callable<Boolean> condition) {
+    public static void waitUntil(java.util.concurrent.Callable<Boolean> condition) {
         await().pollInSameThread().pollInterval(Duration.ofMillis(2)).until(condition);
     }
 

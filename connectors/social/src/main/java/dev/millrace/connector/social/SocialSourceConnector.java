@@ -1,11 +1,13 @@
 package dev.millrace.connector.social;
 
-import dev.millrace.connector.social.feed.Cursor;
-import dev.millrace.connector.social.feed.Json;
+import dev.millrace.connector.social.source.SocialSettings;
+import dev.millrace.connector.social.source.SocialSourceConfig;
+import dev.millrace.connector.social.source.SystemTime;
+import dev.millrace.connector.social.source.feed.Cursor;
+import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
@@ -16,14 +18,11 @@ import org.apache.kafka.connect.source.SourceConnector;
 /** Reads new posts from Bluesky, Mastodon or X. A feed is one connection, so there is one task. */
 public final class SocialSourceConnector extends SourceConnector {
 
-    static final String VERSION =
-            Objects.requireNonNullElse(SocialSourceConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private Map<String, String> settings = Map.of();
 
     @Override
     public String version() {
-        return VERSION;
+        return SocialSourceConfig.VERSION;
     }
 
     @Override

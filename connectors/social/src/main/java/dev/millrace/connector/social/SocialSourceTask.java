@@ -1,9 +1,14 @@
 package dev.millrace.connector.social;
 
-import dev.millrace.connector.social.feed.Backoff;
-import dev.millrace.connector.social.feed.Cursor;
-import dev.millrace.connector.social.feed.Feed;
-import dev.millrace.connector.social.feed.Time;
+import dev.millrace.connector.social.source.FeedReader;
+import dev.millrace.connector.social.source.RecordBuffer;
+import dev.millrace.connector.social.source.RecordWriter;
+import dev.millrace.connector.social.source.SocialSourceConfig;
+import dev.millrace.connector.social.source.SystemTime;
+import dev.millrace.connector.social.source.feed.Backoff;
+import dev.millrace.connector.social.source.feed.Cursor;
+import dev.millrace.connector.social.source.feed.Feed;
+import dev.millrace.connector.social.source.feed.Time;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +47,7 @@ public final class SocialSourceTask extends SourceTask {
 
     @Override
     public String version() {
-        return SocialSourceConnector.VERSION;
+        return SocialSourceConfig.VERSION;
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** The social source as a Connect plugin: settings, records, and the thread that reads a feed. */
+/** The classes that users and stored configs name: the connector and its task. */
 package dev.millrace.connector.social;

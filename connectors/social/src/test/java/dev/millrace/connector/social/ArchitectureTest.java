@@ -36,7 +36,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_model_has_no_threads_clocks_or_connections = noClasses()
             .that()
-            .resideInAPackage("..social.feed")
+            .resideInAPackage("..source.feed")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.net..", "java.util.concurrent..")

@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.sink;
 
-import dev.millrace.connector.csv.row.CsvDialect;
+import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.sink.row.FileNameTemplate;
 import dev.millrace.connector.csv.sink.row.RecordColumns;
 import dev.millrace.connector.csv.sink.row.RowFormat;

@@ -104,6 +104,22 @@ public final class CsvSinkTask extends SinkTask {
         return Objects.requireNonNull(partitions.get(partition), "a record of a partition that is not open");
     }
 
+    /**
+     * Finishes all open files. Millrace calls it at the end of a finite input; a commit calls {@link #preCommit} alone.
+     *
+     * @throws org.apache.kafka.connect.errors.RetriableException when the disk is full
+     */
+    @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        try {
+            for (PartitionFiles files : partitions.values()) {
+                files.finishOpen();
+            }
+        } catch (IOException e) {
+            throw DiskProblem.explain(e, Objects.requireNonNull(config).output());
+        }
+    }
+
     @Override
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();

@@ -213,6 +213,13 @@ final class PartitionFiles {
         return Long.MAX_VALUE;
     }
 
+    /** Finishes the open files, whatever their age. */
+    void finishOpen() throws IOException {
+        if (!open.isEmpty()) {
+            finish();
+        }
+    }
+
     private void finish() throws IOException {
         isFinishing = true;
         List<Manifest.Move> moves = new ArrayList<>();
@@ -251,9 +258,7 @@ final class PartitionFiles {
     /** Finishes the open files, or gives them up when that fails: their records are then read again. */
     void close() {
         try {
-            if (!open.isEmpty()) {
-                finish();
-            }
+            finishOpen();
         } catch (IOException | ConnectException e) {
             LOG.warn(
                     "Files given up, their records will be read again: partition={} error={}", partition, e.toString());

@@ -70,6 +70,18 @@ class CsvSinkTaskTest {
         }
 
         @Test
+        void at_the_end_of_the_input() {
+            CsvSinkTask task = worker.start();
+            task.put(records(0, 2));
+            assertThat(committed(task, 2)).isZero();
+
+            task.flush(Map.of());
+
+            assertThat(worker.files()).containsExactly(Map.entry(FIRST, "value\nrow 0\nrow 1\n"));
+            assertThat(committed(task, 2)).isEqualTo(2);
+        }
+
+        @Test
         void at_a_size() {
             CsvSinkTask task = worker.start("file.max.bytes", "18");
             task.put(records(0, 3));

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.sink.row;
 
-import dev.millrace.connector.csv.row.ColumnNames;
+import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.csv.format.Formulas;
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
 import java.nio.charset.CharsetEncoder;
 import java.util.List;

@@ -1,2 +1,0 @@
-/** The source's settings: their definitions, checks and typed values. */
-package dev.millrace.connector.csv.config;

@@ -1,2 +1,0 @@
-/** Converts bytes to rows, and rows to Connect values. */
-package dev.millrace.connector.csv.row;

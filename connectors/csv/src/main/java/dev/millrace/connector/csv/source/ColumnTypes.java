@@ -1,0 +1,67 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.csv.source.row.NumberSymbols;
+import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.TypeSearch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the types of a file's columns in its first rows. */
+final class ColumnTypes {
+
+    /** Enough for rare values, and read in some milliseconds. */
+    private static final int SAMPLE_ROWS_MAX = 10_000;
+
+    private static final int SAMPLE_BYTES_MAX = 1 << 20;
+
+    private ColumnTypes() {}
+
+    /**
+     * Finds the types.
+     *
+     * @param reader at the first row of values
+     * @param earlier types of columns in files that were read before, which a topic's schema should keep
+     */
+    static Map<String, FoundType> find(
+            RowReader reader,
+            boolean endIsFinal,
+            ColumnNames columns,
+            CsvSourceConfig config,
+            Map<String, FoundType> earlier)
+            throws IOException {
+        List<List<String>> values = new ArrayList<>();
+        columns.names().forEach(name -> values.add(new ArrayList<>()));
+        long end = reader.offset() + SAMPLE_BYTES_MAX;
+        int rows = 0;
+        for (Row row = reader.next(endIsFinal);
+                row != null && rows++ < SAMPLE_ROWS_MAX && reader.offset() < end;
+                row = reader.next(endIsFinal)) {
+            if (row instanceof Row.Parsed parsed) {
+                add(parsed.columns(), config, values);
+            }
+        }
+        NumberSymbols symbols = config.numberSymbols();
+        Map<String, FoundType> types = new HashMap<>();
+        for (int i = 0; i < values.size(); i++) {
+            String name = columns.names().get(i);
+            FoundType known = earlier.get(name);
+            types.put(name, known == null ? TypeSearch.find(name, values.get(i), symbols) : known);
+        }
+        return types;
+    }
+
+    private static void add(String[] row, CsvSourceConfig config, List<List<String>> values) {
+        for (int i = 0; i < Math.min(row.length, values.size()); i++) {
+            if (row[i] != null && !row[i].equals(config.nullText())) {
+                values.get(i).add(row[i]);
+            }
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.InputFiles;
+import dev.millrace.connector.csv.source.file.FileId;
+import dev.millrace.connector.csv.source.file.FileLook;
+import dev.millrace.connector.csv.source.offset.Delivery;
+import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.csv.source.offset.KnownFiles;
+import dev.millrace.connector.csv.source.row.FoundType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Owns the order in which a task reads its files, from their appearance to their removal. One thread at a time. */
+public final class FileQueue {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileQueue.class);
+
+    private final CsvSourceConfig config;
+    private final Map<String, String> share;
+    private final KnownFiles store;
+    private final InputFiles input;
+    private final FileContents contents;
+    private final FileRegister register;
+    private final FinishedFiles finished;
+
+    private final Queue<KnownFile> waiting = new ArrayDeque<>();
+    /** The types of columns, which are kept from file to file. */
+    private final Map<String, FoundType> types = new HashMap<>();
+
+    private List<FileLook> lastLooks = List.of();
+    private boolean hasSeenFiles;
+
+    /**
+     * Creates the queue.
+     *
+     * @param share settings that {@link TaskShare} made
+     */
+    public FileQueue(
+            CsvSourceConfig config, Map<String, String> share, OffsetStorageReader offsets, InstantSource clock) {
+        this.config = config;
+        this.share = share;
+        this.store = new KnownFiles(offsets, TaskShare.index(share), TaskShare.count(share));
+        this.input = InputFiles.of(config, clock);
+        this.contents = new FileContents(config);
+        this.register = new FileRegister(config, store, contents);
+        this.finished = new FinishedFiles(config.cleanup(), offsets);
+    }
+
+    /** Queues finite files in their order. */
+    public void start() throws IOException {
+        register.load().forEach(file -> file.types().forEach(types::putIfAbsent));
+        if (config.follow()) {
+            return;
+        }
+        Set<Path> mine = new LinkedHashSet<>(TaskShare.files(share));
+        if (mine.isEmpty()) {
+            mine.addAll(input.list());
+        } else if (config.cleanup().isOn()) {
+            // An earlier run of this task has moved or deleted them.
+            mine.removeIf(Files::notExists);
+        }
+        // Files of other tasks matter too: one of these files may be a copy.
+        Set<Path> all = new LinkedHashSet<>(input.listPresent());
+        all.addAll(mine);
+        List<FileLook> looks = sorted(all);
+        register.match(all, looks, file -> mine.contains(file.path()));
+        for (FileLook look : looks) {
+            if (mine.remove(look.path())) {
+                waiting.add(Objects.requireNonNull(register.at(look.path())));
+            }
+        }
+        mine.forEach(gone -> waiting.add(KnownFile.unread(gone, FileId.NONE)));
+    }
+
+    /** With {@code follow}, queues files that are new or have grown, once the queue is empty. */
+    public void lookForMore() throws IOException {
+        if (!config.follow() || !waiting.isEmpty()) {
+            return;
+        }
+        Set<Path> listed = new LinkedHashSet<>(input.listPresent());
+        Set<Path> all = new LinkedHashSet<>(listed);
+        all.addAll(register.paths());
+        List<FileLook> looks = sorted(all);
+        if (looks.equals(lastLooks)) {
+            return;
+        }
+        lastLooks = looks;
+        boolean isFirst = !hasSeenFiles;
+        hasSeenFiles |= !looks.isEmpty();
+        List<KnownFile> grown = new ArrayList<>();
+        for (FileLook look : register.match(listed, looks, file -> isFirst && isMine(file))) {
+            KnownFile file = register.at(look.path());
+            if (file != null && !look.equals(file.look())) {
+                if (isMine(look)) {
+                    grown.add(file);
+                } else {
+                    register.put(file.seen(look));
+                }
+            }
+        }
+        // A renamed log is read to its end before the new one.
+        grown.sort(Comparator.comparing(file -> file.position() == null));
+        waiting.addAll(grown);
+    }
+
+    /** Returns null when the queue is empty. */
+    public @Nullable FileRecords openNext() throws IOException {
+        for (KnownFile file = waiting.poll(); file != null; file = waiting.poll()) {
+            try {
+                FileLook look = FileLook.at(file.path());
+                if (config.follow() && hasMoved(file)) {
+                    lookAgain();
+                    return null;
+                }
+                CsvFile opened = CsvFile.open(file.path(), config, file.position(), types);
+                types.putAll(opened.types());
+                return new FileRecords(opened, config, file, look, store::newName);
+            } catch (NoSuchFileException e) {
+                if (!config.follow()) {
+                    throw new ConnectException(
+                            file.path() + " was there when the connector started and is gone now", e);
+                }
+                LOG.debug("gone since it was listed: file={}", file.path());
+            } catch (KafkaException e) {
+                if (config.follow() && hasMoved(file)) {
+                    lookAgain();
+                } else {
+                    setAside(file, e);
+                }
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns whether another file has taken the name since the file was queued. Log rotation can rename files at any time.
+     */
+    private static boolean hasMoved(KnownFile file) throws IOException {
+        return file.id().isKnown() && !FileLook.at(file.path()).id().isSameFile(file.id());
+    }
+
+    private void lookAgain() {
+        waiting.clear();
+        lastLooks = List.of();
+    }
+
+    /** Closes a file that was read to its present end, and keeps its reading position. */
+    public void close(FileRecords records) throws IOException {
+        close(records, false);
+    }
+
+    /**
+     * Closes a file at a malformed row.
+     *
+     * @throws KafkaException the error, unless the task goes on with the next file
+     */
+    public void fail(FileRecords records, KafkaException error) throws IOException {
+        close(records, true);
+        goOnAfter(records.path(), error);
+    }
+
+    private void close(FileRecords records, boolean hasFailed) throws IOException {
+        register.put(records.known(!hasFailed));
+        records.close();
+        if (config.cleanup().isOn()) {
+            finished.add(records.finished(hasFailed));
+        }
+    }
+
+    /** Leaves out a file that can't be opened, when there is a folder for such files. */
+    private void setAside(KnownFile file, KafkaException error) throws IOException {
+        if (!setsAside()) {
+            throw error;
+        }
+        FileLook look = FileLook.at(file.path());
+        register.put(file.seen(look));
+        finished.add(new FinishedFiles.ReadFile(look, file.name(), new Delivery(), true));
+        goOnAfter(file.path(), error);
+    }
+
+    private void goOnAfter(Path file, KafkaException error) {
+        if (config.haltsOnError()) {
+            throw error;
+        }
+        LOG.error("can't be read and is set aside: file={} error={}", file, error.getMessage());
+    }
+
+    /** Returns whether there is a folder for files that can't be read. */
+    public boolean setsAside() {
+        return config.cleanup().failed() != null;
+    }
+
+    /** Returns whether files wait to be moved or deleted. */
+    public boolean hasFinishedFiles() {
+        return !finished.isEmpty();
+    }
+
+    /** Moves or deletes the files whose records are committed. */
+    public void cleanUp() {
+        register.forget(finished.cleanUp());
+    }
+
+    private List<FileLook> sorted(Collection<Path> paths) throws IOException {
+        return FileRegister.looks(paths).stream().sorted(config.fileOrder()).toList();
+    }
+
+    private boolean isMine(FileLook file) {
+        return TaskShare.count(share) == 1
+                || contents.beginning(file).stream().anyMatch(beginning -> TaskShare.takes(share, beginning));
+    }
+}

@@ -1,0 +1,295 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.TimestampMode;
+import dev.millrace.connector.csv.source.file.FileLook;
+import dev.millrace.connector.csv.source.file.FileMetadata;
+import dev.millrace.connector.csv.source.file.ProcessingFlag;
+import dev.millrace.connector.csv.source.offset.Delivery;
+import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.csv.source.offset.RecordOffset;
+import dev.millrace.connector.csv.source.row.MalformedRowException;
+import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.RowShape;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Converts the rows of a file to records, in order. The source offset of the last record marks the end of a finite file.
+ */
+public final class FileRecords implements Closeable {
+
+    static final String HEADER_FILE = "csv.file";
+    static final String HEADER_LINE = "csv.line";
+    static final String HEADER_OFFSET = "csv.offset";
+    static final String HEADER_REASON = "csv.reason";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileRecords.class);
+    private static final int SKIPPED_LOGGED_MAX = 10;
+
+    private final CsvFile file;
+    private final CsvSourceConfig config;
+    private final FileLook look;
+    private final Supplier<String> newName;
+    /** The name of the source partition; empty until there is a record. */
+    private String name;
+
+    private Map<String, String> partition;
+
+    /** The last record, held until the next one or the end of the file shows whether it is the last. */
+    private @Nullable SourceRecord held;
+
+    /** Thrown again at each call, since the row stays malformed. */
+    private @Nullable ConnectException failure;
+
+    /** Malformed rows that were left out, also by earlier tasks. */
+    private long skipped;
+
+    private final @Nullable Delivery delivery;
+    private final @Nullable FileMetadata metadata;
+    private final ProcessingFlag flag;
+
+    /**
+     * Creates the records.
+     *
+     * @param known the file as it was known when it was opened
+     * @param look the file at that time
+     * @param newName returns the name of a new source partition
+     */
+    public FileRecords(CsvFile file, CsvSourceConfig config, KnownFile known, FileLook look, Supplier<String> newName)
+            throws IOException {
+        this.file = file;
+        this.config = config;
+        this.look = look;
+        this.skipped = known.skipped();
+        this.delivery = config.cleanup().isOn() ? new Delivery() : null;
+        this.metadata = config.hasMetadataHeaders() ? new FileMetadata(look) : null;
+        this.flag = new ProcessingFlag(look.path(), config.processingExtension());
+        this.newName = newName;
+        this.name = known.name();
+        this.partition = FilePosition.partition(name);
+        file.logFindings();
+    }
+
+    /**
+     * Returns the next record.
+     *
+     * @return null when there is none now; when the file's end is final, there will be none
+     * @throws ConnectException for a malformed row, if these fail the task
+     */
+    public @Nullable SourceRecord next() throws IOException {
+        SourceRecord record = nextRecord();
+        if (delivery != null && record != null && record.sourceOffset() instanceof RecordOffset offset) {
+            offset.returned();
+        }
+        return record;
+    }
+
+    private @Nullable SourceRecord nextRecord() throws IOException {
+        if (!file.endIsFinal()) {
+            return nextOfGrowingFile();
+        }
+        while (true) {
+            SourceRecord ready = held;
+            SourceRecord following = null;
+            if (failure == null) {
+                try {
+                    following = nextInFile();
+                } catch (ConnectException e) {
+                    failure = e;
+                }
+            }
+            held = following;
+            if (ready != null) {
+                return following == null && failure == null ? atEnd(ready) : ready;
+            }
+            if (failure != null) {
+                throw failure;
+            }
+            if (following == null) {
+                return null;
+            }
+        }
+    }
+
+    public Path path() {
+        return look.path();
+    }
+
+    /**
+     * Returns the current position. It may be one row after the last returned record.
+     *
+     * @param atEnd whether the file was read to its present end
+     */
+    KnownFile known(boolean atEnd) {
+        return new KnownFile(
+                name,
+                look.path(),
+                look.id(),
+                position(atEnd && file.endIsFinal()),
+                skipped,
+                look.modified().toMillis(),
+                look);
+    }
+
+    /** Returns the file for its removal, once no more records will be returned. */
+    FinishedFiles.ReadFile finished(boolean hasFailed) {
+        return new FinishedFiles.ReadFile(look, name, Objects.requireNonNull(delivery), hasFailed || skipped > 0);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (skipped > SKIPPED_LOGGED_MAX) {
+            LOG.warn("malformed rows left out: file={} count={}", file.path(), skipped);
+        }
+        try (flag) {
+            file.close();
+        }
+    }
+
+    private @Nullable SourceRecord nextOfGrowingFile() throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            return nextInFile();
+        } catch (ConnectException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    private @Nullable SourceRecord nextInFile() throws IOException {
+        while (true) {
+            Row row = file.next();
+            if (row == null) {
+                return null;
+            }
+            SourceRecord record = record(row);
+            if (record != null) {
+                return record;
+            }
+        }
+    }
+
+    /** Returns null for a row that is left out. */
+    private @Nullable SourceRecord record(Row row) {
+        if (row instanceof Row.Parsed parsed) {
+            try {
+                RowShape shape = file.shape();
+                Struct value = shape.value(parsed.columns());
+                return new SourceRecord(
+                        partition(),
+                        offset(false),
+                        config.topic(),
+                        null,
+                        shape.keySchema(),
+                        shape.key(value),
+                        shape.valueSchema(),
+                        value,
+                        timestamp(shape, value),
+                        metadata == null ? null : metadata.headers(row.line(), file.rows()));
+            } catch (MalformedRowException e) {
+                return malformed(row, e.reason(), e.explanation());
+            }
+        }
+        String reason = ((Row.Malformed) row).reason();
+        return malformed(row, reason, reason);
+    }
+
+    private @Nullable Long timestamp(RowShape shape, Struct value) throws MalformedRowException {
+        return config.timestampMode() == TimestampMode.FILE_TIME
+                ? (Long) look.modified().toMillis()
+                : shape.timestamp(value);
+    }
+
+    /**
+     * Handles a malformed row.
+     *
+     * @param explanation the reason with the wrong value; not for logs, which should contain no data
+     */
+    private @Nullable SourceRecord malformed(Row row, String reason, String explanation) {
+        switch (config.onMalformedRow()) {
+            case FAIL ->
+                throw new ConnectException(file.path() + ":" + row.line() + ": malformed row at byte " + row.offset()
+                        + ": " + explanation + "; correct it, or set malformed.rows to skip or dead-letter");
+            case SKIP -> {
+                if (++skipped <= SKIPPED_LOGGED_MAX) {
+                    LOG.warn(
+                            "malformed row left out: file={} line={} offset={} reason={}",
+                            file.path(),
+                            row.line(),
+                            row.offset(),
+                            reason);
+                }
+                return null;
+            }
+            case DEAD_LETTER -> {
+                ConnectHeaders headers = new ConnectHeaders();
+                headers.addString(HEADER_FILE, file.path().toString());
+                headers.addLong(HEADER_LINE, row.line());
+                headers.addLong(HEADER_OFFSET, row.offset());
+                headers.addString(HEADER_REASON, reason);
+                return new SourceRecord(
+                        partition(),
+                        offset(false),
+                        config.malformedRowsTopic(),
+                        null,
+                        null,
+                        null,
+                        Schema.STRING_SCHEMA,
+                        row.text(),
+                        null,
+                        headers);
+            }
+        }
+        throw new IllegalStateException("unknown policy " + config.onMalformedRow());
+    }
+
+    /**
+     * Marks the record as the last one, at the end of the file: the line ends and skipped rows after it need not be read
+     * again.
+     */
+    private SourceRecord atEnd(SourceRecord last) {
+        return new SourceRecord(
+                last.sourcePartition(),
+                offset(true),
+                last.topic(),
+                last.kafkaPartition(),
+                last.keySchema(),
+                last.key(),
+                last.valueSchema(),
+                last.value(),
+                last.timestamp(),
+                last.headers());
+    }
+
+    private Map<String, String> partition() {
+        if (name.isEmpty()) {
+            name = newName.get();
+            partition = FilePosition.partition(name);
+        }
+        return partition;
+    }
+
+    private Map<String, Object> offset(boolean atEnd) {
+        return new RecordOffset(look, file.position(atEnd), skipped, delivery);
+    }
+
+    private @Nullable FilePosition position(boolean atEnd) {
+        return file.hasHeader() ? file.position(atEnd) : null;
+    }
+}

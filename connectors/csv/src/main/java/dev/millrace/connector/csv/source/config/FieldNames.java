@@ -1,0 +1,62 @@
+package dev.millrace.connector.csv.source.config;
+
+import dev.millrace.connector.values.SettingException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Checks the names of the settings {@code field.NAME.SETTING}. */
+final class FieldNames {
+
+    private FieldNames() {}
+
+    /**
+     * Requires that each setting exists, and that its field is declared where any is.
+     *
+     * @throws SettingException naming the nearest setting
+     */
+    static void requireKnownSettings(Map<String, String> given, List<String> declared) {
+        var known = Settings.definition(given).configKeys();
+        for (String key : given.keySet()) {
+            if (!key.startsWith("field.")) {
+                continue;
+            }
+            if (!known.containsKey(key)) {
+                throw new SettingException(
+                        key,
+                        "unknown; a field has the settings " + String.join(", ", Settings.OF_FIELDS)
+                                + "; the nearest to this one is " + nearest(key));
+            }
+            var matcher = Settings.FIELD_SETTING.matcher(key);
+            if (matcher.matches() && !declared.isEmpty() && !declared.contains(matcher.group(1))) {
+                throw new SettingException(
+                        key, "'" + matcher.group(1) + "' is not among fields=" + String.join(",", declared));
+            }
+        }
+    }
+
+    /** Returns the setting with the smallest distance. */
+    private static String nearest(String key) {
+        String prefix = key.substring(0, key.lastIndexOf('.') + 1);
+        return Settings.OF_FIELDS.stream()
+                .map(setting -> prefix + setting)
+                .min(Comparator.comparingInt(setting -> lettersToChange(key, setting)))
+                .orElseThrow();
+    }
+
+    /** Returns the Levenshtein distance. */
+    private static int lettersToChange(String from, String to) {
+        int[] distance = IntStream.rangeClosed(0, to.length()).toArray();
+        for (int i = 1; i <= from.length(); i++) {
+            int diagonal = distance[0];
+            distance[0] = i;
+            for (int j = 1; j <= to.length(); j++) {
+                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                diagonal = distance[j];
+                distance[j] = Math.min(replaced, Math.min(distance[j], distance[j - 1]) + 1);
+            }
+        }
+        return distance[to.length()];
+    }
+}

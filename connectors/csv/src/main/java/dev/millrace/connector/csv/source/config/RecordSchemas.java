@@ -1,0 +1,104 @@
+package dev.millrace.connector.csv.source.config;
+
+import dev.millrace.connector.csv.source.row.KeyShape;
+import dev.millrace.connector.values.SettingException;
+import java.util.List;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.connect.data.Date;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Time;
+import org.apache.kafka.connect.data.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schemas that the settings give, or ask for.
+ *
+ * @param value from {@code value.schema}; null to make one of the file's columns
+ * @param valueName of a schema that is made
+ * @param findsTypes whether columns get the types of their values
+ */
+record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShape key, boolean findsTypes) {
+
+    /**
+     * Reads the settings.
+     *
+     * @throws SettingException for a schema that can't be read, or does not fit the other settings
+     */
+    static RecordSchemas of(AbstractConfig settings) {
+        Schema value = schema(settings, SchemaSettings.VALUE_SCHEMA);
+        Schema key = schema(settings, SchemaSettings.KEY_SCHEMA);
+        boolean generates = settings.getBoolean(SchemaSettings.GENERATION);
+        if (value != null && !settings.getList(Settings.FIELDS).isEmpty()) {
+            throw new SettingException(
+                    Settings.FIELDS, "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
+        }
+        List<String> keyFields = settings.getList(Settings.KEY_FIELDS);
+        List<String> generatedKey = settings.getList(SchemaSettings.GENERATED_KEY_FIELDS);
+        KeyShape shape;
+        if (!keyFields.isEmpty()) {
+            shape = KeyShape.of(keyFields);
+        } else if (key != null) {
+            shape = KeyShape.of(key);
+        } else if (generates && !generatedKey.isEmpty()) {
+            shape = KeyShape.struct(generatedKey, settings.getString(SchemaSettings.GENERATED_KEY_NAME));
+        } else {
+            shape = KeyShape.of(List.of());
+        }
+        return new RecordSchemas(
+                value,
+                generates ? settings.getString(SchemaSettings.GENERATED_VALUE_NAME) : null,
+                shape,
+                generates && value == null);
+    }
+
+    /** Returns the value's schema without its fields. */
+    SchemaBuilder valueStruct() {
+        SchemaBuilder struct = SchemaBuilder.struct();
+        String name = value == null ? valueName : value.name();
+        if (name != null) {
+            struct.name(name);
+        }
+        if (value != null && value.version() != null) {
+            struct.version(value.version());
+        }
+        if (value != null && value.doc() != null) {
+            struct.doc(value.doc());
+        }
+        return struct;
+    }
+
+    /** Returns the name of the type, as in {@code field.NAME.type}, that makes values for a field. */
+    static String typeName(Field field) {
+        Schema schema = field.schema();
+        String logical = schema.name() == null ? "" : schema.name();
+        return switch (logical) {
+            case Decimal.LOGICAL_NAME -> "decimal(" + schema.parameters().get(Decimal.SCALE_FIELD) + ")";
+            case Date.LOGICAL_NAME -> "date";
+            case Time.LOGICAL_NAME -> "time";
+            case Timestamp.LOGICAL_NAME -> "timestamp";
+            default -> {
+                if (!schema.type().isPrimitive() || schema.type() == Schema.Type.BYTES) {
+                    throw new SettingException(
+                            SchemaSettings.VALUE_SCHEMA,
+                            "field '" + field.name() + "' is of type " + schema.type() + ", which a column can't hold");
+                }
+                yield schema.type().getName();
+            }
+        };
+    }
+
+    private static @Nullable Schema schema(AbstractConfig settings, String setting) {
+        String json = settings.getString(setting);
+        if (json == null || json.isBlank()) {
+            return null;
+        }
+        try {
+            return SchemaJson.struct(json);
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(setting, String.valueOf(e.getMessage()));
+        }
+    }
+}

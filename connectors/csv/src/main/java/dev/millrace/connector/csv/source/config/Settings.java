@@ -1,0 +1,351 @@
+package dev.millrace.connector.csv.source.config;
+
+import dev.millrace.connector.csv.source.row.FieldType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+
+/**
+ * The definitions of the settings. Names are those of the spooldir connectors where these have the setting.
+ *
+ * <p>Settings of a field are {@code field.NAME.SETTING}. The definition has a key for each field that the config names, so
+ * that a validation shows which settings are known.
+ */
+public final class Settings {
+
+    public static final String TOPIC = "topic";
+    public static final String INPUT_PATH = "input.path";
+    static final String INPUT_FILE_PATTERN = "input.file.pattern";
+    static final String FIRST_ROW_AS_HEADER = "csv.first.row.as.header";
+    static final String COLUMNS = "csv.columns";
+    static final String SEPARATOR = "csv.separator.char";
+    static final String QUOTE = "csv.quote.char";
+    static final String ESCAPE = "csv.escape.char";
+    static final String CHARSET = "csv.file.charset";
+    static final String ENCODING_ERRORS = "csv.encoding.errors";
+    static final String SKIP_LINES = "csv.skip.lines";
+    static final String IGNORE_BLANKS = "csv.ignore.leading.whitespace";
+    static final String NULL_INDICATOR = "csv.null.field.indicator";
+    static final String NULL_VALUE = "csv.null.value";
+    static final String DECIMAL = "csv.decimal.char";
+    static final String THOUSANDS = "csv.thousands.char";
+    static final String ROW_MAX_BYTES = "row.max.bytes";
+    static final String FIELDS = "fields";
+    static final String KEY_FIELDS = "key.fields";
+    static final String TIMESTAMP_FIELD = "timestamp.field";
+    static final String TIMEZONE = "parser.timestamp.timezone";
+    static final String MALFORMED_ROWS = "malformed.rows";
+    static final String MALFORMED_ROWS_TOPIC = "malformed.rows.topic";
+    static final String HALT_ON_ERROR = "halt.on.error";
+    static final String FOLLOW = "follow";
+    static final String FILE_CHANGED = "file.changed";
+    static final String BATCH_SIZE = "batch.size";
+    static final String EMPTY_POLL_WAIT_MS = "empty.poll.wait.ms";
+    static final String FILE_BUFFER_BYTES = "file.buffer.size.bytes";
+
+    static final String AUTO = "auto";
+    static final String REPLACE = "replace";
+
+    static final List<String> OF_FIELDS =
+            List.of("column", "type", "format", "optional", "default", "strip", "decimal", "thousands");
+    static final Pattern FIELD_SETTING = Pattern.compile("field\\.(.+)\\.([a-z]+)");
+    private static final int BATCH_SIZE_MAX = 100_000;
+    /** The limit of Java arrays is 2 GiB; brokers refuse smaller records. */
+    private static final int ROW_BYTES_LIMIT = 1 << 30;
+
+    private Settings() {}
+
+    public static ConfigDef definition(Map<String, String> properties) {
+        ConfigDef definition = ParserSettings.define(SchemaSettings.define(FileSettings.define(new ConfigDef())))
+                .define(
+                        TOPIC,
+                        ConfigDef.Type.STRING,
+                        ConfigDef.NO_DEFAULT_VALUE,
+                        new ConfigDef.NonEmptyString(),
+                        ConfigDef.Importance.HIGH,
+                        "The topic to write to.")
+                .define(
+                        INPUT_PATH,
+                        ConfigDef.Type.LIST,
+                        ConfigDef.NO_DEFAULT_VALUE,
+                        notEmpty(),
+                        ConfigDef.Importance.HIGH,
+                        "Files, folders and globs (**/*.csv, *.{csv,tsv}), separated by commas; \\, is a comma in a name. In a"
+                                + " folder, the files that match input.file.pattern. Files whose name begins with a dot must be asked"
+                                + " for by a dot.")
+                .define(
+                        INPUT_FILE_PATTERN,
+                        ConfigDef.Type.STRING,
+                        ".*\\.csv",
+                        ConfigDef.Importance.MEDIUM,
+                        "Regular expression for the whole name of a file in a folder.")
+                .define(
+                        FIRST_ROW_AS_HEADER,
+                        ConfigDef.Type.BOOLEAN,
+                        true,
+                        ConfigDef.Importance.MEDIUM,
+                        "Whether the first row names the columns; white space around names is dropped. If csv.columns is set,"
+                                + " the row is skipped.")
+                .define(
+                        COLUMNS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        ConfigDef.Importance.MEDIUM,
+                        "Names of the columns, in order, for files without a good header.")
+                .define(
+                        SEPARATOR,
+                        ConfigDef.Type.STRING,
+                        AUTO,
+                        ConfigDef.Importance.MEDIUM,
+                        "The separator of columns: a character, or its decimal code (9 is a tab). With auto it is detected in the first rows, "
+                                + "whether it is a comma, a semicolon, a tab or a vertical bar.")
+                .define(
+                        QUOTE,
+                        ConfigDef.Type.STRING,
+                        "\"",
+                        ConfigDef.Importance.LOW,
+                        "The quote: a character, or its decimal code; 0 for none.")
+                .define(
+                        ESCAPE,
+                        ConfigDef.Type.STRING,
+                        "0",
+                        ConfigDef.Importance.LOW,
+                        "The escape character, or its decimal code; 0 for none. A doubled quote needs none.")
+                .define(
+                        CHARSET,
+                        ConfigDef.Type.STRING,
+                        "UTF-8",
+                        ConfigDef.Importance.MEDIUM,
+                        "The charset of files without a byte order mark: UTF-16, or any charset that extends ASCII.")
+                .define(
+                        ENCODING_ERRORS,
+                        ConfigDef.Type.STRING,
+                        "strict",
+                        ConfigDef.ValidString.in("strict", REPLACE),
+                        ConfigDef.Importance.LOW,
+                        "The handling of bytes that are invalid in the charset: strict makes their row malformed, replace puts U+FFFD "
+                                + "in their place.")
+                .define(
+                        SKIP_LINES,
+                        ConfigDef.Type.INT,
+                        0,
+                        ConfigDef.Range.atLeast(0),
+                        ConfigDef.Importance.LOW,
+                        "Physical lines at the beginning of each file that are no rows. When not set, titles above the header are "
+                                + "left out where they are clear.")
+                .define(
+                        IGNORE_BLANKS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether blanks around a column are dropped, also before its quote, as in 1, \"Lee, Ann\". Otherwise"
+                                + " they are part of its text.")
+                .define(
+                        NULL_INDICATOR,
+                        ConfigDef.Type.STRING,
+                        "NEITHER",
+                        ConfigDef.CaseInsensitiveValidString.in("NEITHER", "EMPTY_SEPARATORS", "EMPTY_QUOTES", "BOTH"),
+                        ConfigDef.Importance.LOW,
+                        "The empty columns that are null instead of empty text: NEITHER, EMPTY_SEPARATORS (those without"
+                                + " quotes), EMPTY_QUOTES or BOTH.")
+                .define(
+                        NULL_VALUE,
+                        ConfigDef.Type.STRING,
+                        null,
+                        ConfigDef.Importance.LOW,
+                        "Text that stands for null, such as \\N.")
+                .define(
+                        DECIMAL,
+                        ConfigDef.Type.STRING,
+                        ".",
+                        ConfigDef.Importance.LOW,
+                        "The decimal separator of numbers: a character, or its decimal code.")
+                .define(
+                        THOUSANDS,
+                        ConfigDef.Type.STRING,
+                        "",
+                        ConfigDef.Importance.LOW,
+                        "The optional thousands separator of numbers: a character, or its decimal code. 32, a blank, includes"
+                                + " no-break spaces.")
+                .define(
+                        ROW_MAX_BYTES,
+                        ConfigDef.Type.INT,
+                        1 << 20,
+                        ConfigDef.Range.between(1, ROW_BYTES_LIMIT),
+                        ConfigDef.Importance.LOW,
+                        "The largest size of a row in bytes. A longer one is malformed. Limits the memory, and the search for the end of an unclosed quote.")
+                .define(
+                        FIELDS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        ConfigDef.Importance.HIGH,
+                        "Fields of the record, in order; each has settings field.NAME.*. All columns when empty.")
+                .define(
+                        KEY_FIELDS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        ConfigDef.Importance.MEDIUM,
+                        "Fields of the record's key. One field becomes a value, several become a struct.")
+                .define(
+                        TIMESTAMP_FIELD,
+                        ConfigDef.Type.STRING,
+                        null,
+                        ConfigDef.Importance.MEDIUM,
+                        "The field with the record's time, of type timestamp, or int64 as milliseconds since the epoch.")
+                .define(
+                        TIMEZONE,
+                        ConfigDef.Type.STRING,
+                        "UTC",
+                        ConfigDef.Importance.LOW,
+                        "The time zone of times without one.")
+                .define(
+                        MALFORMED_ROWS,
+                        ConfigDef.Type.STRING,
+                        null,
+                        ConfigDef.LambdaValidator.with(
+                                (name, value) -> {
+                                    if (value != null) {
+                                        ConfigDef.ValidString.in(MalformedRows.SETTINGS)
+                                                .ensureValid(name, value);
+                                    }
+                                },
+                                () -> "[fail, skip, dead-letter]"),
+                        ConfigDef.Importance.HIGH,
+                        "The handling of rows with broken quotes, a wrong number of columns, or a value of another type: "
+                                + "fail (the default), skip, or dead-letter.")
+                .define(
+                        MALFORMED_ROWS_TOPIC,
+                        ConfigDef.Type.STRING,
+                        "",
+                        ConfigDef.Importance.MEDIUM,
+                        "The topic for malformed rows with dead-letter.")
+                .define(
+                        HALT_ON_ERROR,
+                        ConfigDef.Type.BOOLEAN,
+                        true,
+                        ConfigDef.Importance.LOW,
+                        "The older name of malformed.rows, used if that is not set: true is fail, false is skip.")
+                .define(
+                        FOLLOW,
+                        ConfigDef.Type.BOOLEAN,
+                        null,
+                        ConfigDef.Importance.MEDIUM,
+                        "Whether to wait for more rows and more files; otherwise the end of the files is the end of the work. When "
+                                + "files are moved or deleted, more files only, and the default is true; otherwise it is false.")
+                .define(
+                        FILE_CHANGED,
+                        ConfigDef.Type.STRING,
+                        "fail",
+                        ConfigDef.ValidString.in("fail", "restart"),
+                        ConfigDef.Importance.LOW,
+                        "The handling of a file that was replaced while it was being read: fail, or restart at its beginning.")
+                .define(
+                        BATCH_SIZE,
+                        ConfigDef.Type.INT,
+                        1000,
+                        ConfigDef.Range.between(1, BATCH_SIZE_MAX),
+                        ConfigDef.Importance.LOW,
+                        "The largest number of records per poll.")
+                .define(
+                        EMPTY_POLL_WAIT_MS,
+                        ConfigDef.Type.LONG,
+                        500L,
+                        ConfigDef.Range.atLeast(1),
+                        ConfigDef.Importance.LOW,
+                        "The pause before a search for more rows, in milliseconds.")
+                .define(
+                        FILE_BUFFER_BYTES,
+                        ConfigDef.Type.INT,
+                        256 * 1024,
+                        ConfigDef.Range.between(1, ROW_BYTES_LIMIT),
+                        ConfigDef.Importance.LOW,
+                        "The size of the read buffer in bytes. It grows to the longest row.");
+        for (String name : fieldNames(properties)) {
+            String prefix = "field." + name + ".";
+            definition
+                    .define(
+                            prefix + "column",
+                            ConfigDef.Type.STRING,
+                            null,
+                            ConfigDef.Importance.MEDIUM,
+                            "The field's column; by default the one with its name. Empty when the file has none: each row then"
+                                    + " gets the default or null.")
+                    .define(
+                            prefix + "type",
+                            ConfigDef.Type.STRING,
+                            "string",
+                            ConfigDef.Importance.MEDIUM,
+                            "One of: " + FieldType.NAMES + ".")
+                    .define(
+                            prefix + "format",
+                            ConfigDef.Type.STRING,
+                            null,
+                            ConfigDef.Importance.MEDIUM,
+                            "The format of a moment: epoch-ms, epoch-s, snowflake, iso-8601 (the default of timestamp and date),"
+                                    + " or a pattern such as yyyy-MM-dd HH:mm:ss. Of several, separated by commas, the first that fits is"
+                                    + " used. The type is then timestamp, date, or int64 for milliseconds since the epoch.")
+                    .define(
+                            prefix + "optional",
+                            ConfigDef.Type.BOOLEAN,
+                            null,
+                            ConfigDef.Importance.MEDIUM,
+                            "Whether the field may be null; an empty column then is, unless it is text. The default is true, but"
+                                    + " false for text, the key's fields and the record's time where the dialect has no nulls.")
+                    .define(
+                            prefix + "default",
+                            ConfigDef.Type.STRING,
+                            null,
+                            ConfigDef.Importance.LOW,
+                            "The value of an empty or missing column.")
+                    .define(
+                            prefix + "strip",
+                            ConfigDef.Type.STRING,
+                            "",
+                            ConfigDef.Importance.LOW,
+                            "Characters to take away around the text.")
+                    .define(
+                            prefix + "decimal",
+                            ConfigDef.Type.STRING,
+                            null,
+                            ConfigDef.Importance.LOW,
+                            "Replaces csv.decimal.char for this field.")
+                    .define(
+                            prefix + "thousands",
+                            ConfigDef.Type.STRING,
+                            null,
+                            ConfigDef.Importance.LOW,
+                            "Replaces csv.thousands.char for this field.");
+        }
+        return definition;
+    }
+
+    static Set<String> fieldNames(Map<String, String> properties) {
+        Set<String> names = new TreeSet<>();
+        for (String name : String.valueOf(properties.getOrDefault(FIELDS, "")).split(",")) {
+            if (!name.isBlank()) {
+                names.add(name.strip());
+            }
+        }
+        for (String key : properties.keySet()) {
+            var matcher = FIELD_SETTING.matcher(key);
+            if (matcher.matches()) {
+                names.add(matcher.group(1));
+            }
+        }
+        return names;
+    }
+
+    private static ConfigDef.Validator notEmpty() {
+        return ConfigDef.LambdaValidator.with(
+                (name, value) -> {
+                    if (value instanceof List<?> list && list.isEmpty()) {
+                        throw new ConfigException(name, value, "name at least one file, folder or glob");
+                    }
+                },
+                () -> "not empty");
+    }
+}

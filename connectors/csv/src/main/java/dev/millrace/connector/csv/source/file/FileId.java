@@ -1,0 +1,86 @@
+package dev.millrace.connector.csv.source.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies a file independent of its name and contents. An inode is not enough: the file system reuses it soon after the
+ * file is deleted.
+ *
+ * @param inode empty if the system has none
+ * @param bornNs the time of creation
+ * @param isBornKnown false if the file system has no creation times; {@code bornNs} is then the time of a change
+ */
+public record FileId(String inode, long bornNs, boolean isBornKnown) {
+
+    public static final FileId NONE = new FileId("", 0, false);
+
+    private static final char BORN = '@';
+
+    /**
+     * Reads the id of a file.
+     *
+     * @param attributes of the file at the path
+     */
+    static FileId of(Path path, BasicFileAttributes attributes) throws IOException {
+        Object key = attributes.fileKey();
+        if (key == null) {
+            return NONE;
+        }
+        // "(dev=fe00,ino=7)": a device may have another number tomorrow.
+        String text = key.toString();
+        String inode = text.replaceAll(".*ino=|[)]", "");
+        boolean isBornKnown = !isBornWhenModified(attributes) || keepsCreationTimes(path);
+        return new FileId(inode, attributes.creationTime().to(TimeUnit.NANOSECONDS), isBornKnown);
+    }
+
+    /**
+     * Parses an id.
+     *
+     * @param text the result of {@link #toString}
+     */
+    public static FileId parse(String text) {
+        int born = text.indexOf(BORN);
+        return born < 0 ? NONE : new FileId(text.substring(0, born), Long.parseLong(text.substring(born + 1)), true);
+    }
+
+    public boolean isKnown() {
+        return !inode.isEmpty();
+    }
+
+    /** Returns whether this current id and an earlier one belong to the same file. */
+    public boolean isSameFile(FileId earlier) {
+        return isKnown() && inode.equals(earlier.inode) && (bornNs == earlier.bornNs || !isBornKnown);
+    }
+
+    /** Ignores whether creation times are known: that is found out at each look, and can change for a file that doesn't. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FileId id && inode.equals(id.inode) && bornNs == id.bornNs;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(inode, bornNs);
+    }
+
+    @Override
+    public String toString() {
+        return isKnown() ? inode + BORN + bornNs : "";
+    }
+
+    /** Java returns the last change for a missing creation time. The two times of a real folder are hardly ever equal. */
+    private static boolean keepsCreationTimes(Path path) throws IOException {
+        Path folder = path.getParent();
+        return folder != null && !isBornWhenModified(Files.readAttributes(folder, BasicFileAttributes.class));
+    }
+
+    private static boolean isBornWhenModified(BasicFileAttributes times) {
+        return times.creationTime().equals(times.lastModifiedTime());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.millrace.connector.csv.source.row;
+
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A type that was found in the first rows of a column. Its values are read with more care than those of a declared type: a
+ * number that would lose digits or leading zeros is malformed.
+ *
+ * @param name of a {@link FieldType}
+ * @param format of times; null for other types, and for iso-8601
+ */
+public record FoundType(String name, @Nullable String format) {
+
+    static final FoundType TEXT = new FoundType("string", null);
+    static final FoundType WHOLE = new FoundType("int64", null);
+    static final FoundType FRACTION = new FoundType("float64", null);
+    static final FoundType BOOLEAN = new FoundType("boolean", null);
+
+    /** The largest whole number up to which JSON and spreadsheets keep each one apart. */
+    private static final long WHOLE_MAX = 1L << 53;
+
+    /** Doubles keep each number of so many digits apart. */
+    private static final int DIGITS_SAFE = 15;
+
+    /** Parses the result of {@link #toString}. */
+    public static FoundType parse(String text) {
+        int blank = text.indexOf(' ');
+        return blank < 0
+                ? new FoundType(text, null)
+                : new FoundType(text.substring(0, blank), text.substring(blank + 1));
+    }
+
+    /** Returns the type for a field. */
+    public FieldType fieldType(ZoneId zone, NumberSymbols symbols) {
+        TimeFormat time =
+                FieldType.isTime(name) ? TimeFormat.of(format == null ? TimeFormat.ISO_8601 : format, zone) : null;
+        FieldType type = FieldType.of(name, time, symbols);
+        if (equals(TEXT)) {
+            return type;
+        }
+        return new FieldType(type.name(), type.builder(), text -> {
+            Object value;
+            try {
+                value = type.parse().value(text);
+            } catch (MalformedRowException e) {
+                throw new MalformedRowException(e.reason() + hint());
+            }
+            if (value instanceof Number && !keepsText(symbols.plain(text))) {
+                throw new MalformedRowException("would lose digits as " + name + hint());
+            }
+            return value;
+        });
+    }
+
+    private String hint() {
+        return ", the type of the first rows; field.NAME.type sets another";
+    }
+
+    /** Returns whether a number in Java's format can be written again as it was. */
+    static boolean keepsText(String plain) {
+        int first = plain.startsWith("-") ? 1 : 0;
+        boolean hasZeroInFront =
+                plain.length() > first + 1 && plain.charAt(first) == '0' && isDigit(plain.charAt(first + 1));
+        if (plain.startsWith("+") || hasZeroInFront) {
+            return false;
+        }
+        int digits = 0;
+        for (int i = first; i < plain.length(); i++) {
+            digits += isDigit(plain.charAt(i)) ? 1 : 0;
+        }
+        if (digits <= DIGITS_SAFE) {
+            return true;
+        }
+        if (digits == plain.length() - first) {
+            return digits <= DIGITS_SAFE + 1 && Math.abs(Long.parseLong(plain)) <= WHOLE_MAX;
+        }
+        double value = Double.parseDouble(plain);
+        return Double.isFinite(value) && BigDecimal.valueOf(value).compareTo(new BigDecimal(plain)) == 0;
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
+    }
+
+    @Override
+    public String toString() {
+        return format == null ? name : name + " " + format;
+    }
+}

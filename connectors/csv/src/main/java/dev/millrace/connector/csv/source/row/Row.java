@@ -1,0 +1,24 @@
+package dev.millrace.connector.csv.source.row;
+
+/** A row of a file. */
+public sealed interface Row {
+
+    /** Returns the position of its first byte in the file. */
+    long offset();
+
+    /** Returns its first line, counted from 1. */
+    long line();
+
+    /** Returns its text without the line end. */
+    String text();
+
+    /** A row with columns. {@link RowShape} checks their values. */
+    record Parsed(long offset, long line, String text, String[] columns) implements Row {}
+
+    /**
+     * A row that can't be split into columns.
+     *
+     * @param text the printable part: invalid bytes are replaced, and long lines are cut
+     */
+    record Malformed(long offset, long line, String text, String reason) implements Row {}
+}

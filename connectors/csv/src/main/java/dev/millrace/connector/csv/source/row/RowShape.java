@@ -1,0 +1,202 @@
+package dev.millrace.connector.csv.source.row;
+
+import dev.millrace.connector.csv.format.ColumnNames;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of one file into the record's value, key and time. Immutable. */
+public final class RowShape {
+
+    private static final Pattern BLANKS_BEFORE_QUOTE = Pattern.compile("\\s+\"");
+
+    private final int columnCount;
+    private final int columnCountMin;
+    private final Schema valueSchema;
+    private final FieldSpec[] specs;
+    private final Field[] fields;
+    /** For each field the index of its column, or -1. */
+    private final int[] columns;
+
+    private final List<Field> keyFields = new ArrayList<>();
+    private final @Nullable Schema keySchema;
+    private final @Nullable Field timestampField;
+    private final @Nullable String nullText;
+
+    /**
+     * @param columnNames    of the file, in order
+     * @param specs          fields of the record, in order
+     * @param valueStruct    the value's schema without its fields
+     * @param key            the record's key
+     * @param timestampField the field that is the record's time; null for none
+     * @param nullText       a column of this text is null; null for none
+     * @throws IllegalArgumentException when a column or field that is asked for does not exist
+     */
+    public RowShape(
+            ColumnNames columnNames,
+            List<FieldSpec> specs,
+            SchemaBuilder valueStruct,
+            KeyShape key,
+            @Nullable String timestampField,
+            @Nullable String nullText) {
+        this.columnCount = columnNames.names().size();
+        this.columnCountMin = columnNames.countMin();
+        this.specs = specs.toArray(new FieldSpec[0]);
+        this.columns = new int[specs.size()];
+        this.nullText = nullText;
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < columns.length; i++) {
+            FieldSpec spec = this.specs[i];
+            if (!names.add(spec.name())) {
+                throw new IllegalArgumentException("two columns or fields are named '" + spec.name() + "'");
+            }
+            columns[i] = spec.hasColumn() ? indexOf(spec, columnNames) : -1;
+            valueStruct.field(spec.name(), spec.type().schema(spec.optional()));
+        }
+        this.valueSchema = valueStruct.build();
+        this.fields = valueSchema.fields().toArray(new Field[0]);
+        for (String name : key.fields()) {
+            this.keyFields.add(field(name, "key.fields"));
+        }
+        this.keySchema = key.schema().apply(keyFields);
+        this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
+        if (this.timestampField != null && this.timestampField.schema().type() != Schema.Type.INT64) {
+            throw new IllegalArgumentException("timestamp.field '" + timestampField
+                    + "' must be of type timestamp, or int64 with milliseconds since the epoch");
+        }
+    }
+
+    public Schema valueSchema() {
+        return valueSchema;
+    }
+
+    public @Nullable Schema keySchema() {
+        return keySchema;
+    }
+
+    /** The record's value; its key and time are made from it. */
+    public Struct value(String[] columns) throws MalformedRowException {
+        String[] row = columns.length == columnCount ? columns : fitted(columns);
+        Struct value = new Struct(valueSchema);
+        for (int i = 0; i < fields.length; i++) {
+            FieldSpec spec = specs[i];
+            String text = this.columns[i] < 0 ? null : row[this.columns[i]];
+            if (text != null && text.equals(nullText)) {
+                text = null;
+            }
+            Object fieldValue;
+            try {
+                fieldValue = spec.value(text);
+            } catch (MalformedRowException e) {
+                throw new MalformedRowException(
+                        spec.hasColumn()
+                                ? "column '" + spec.column() + "' " + e.reason()
+                                : "field '" + spec.name() + "' " + e.reason(),
+                        text);
+            }
+            if (fieldValue != null) {
+                value.put(fields[i], fieldValue);
+            }
+        }
+        return value;
+    }
+
+    /** A separator too many or too few at the end says nothing, as long as no value is without a name or a name without one. */
+    private String[] fitted(String[] row) throws MalformedRowException {
+        int filled = row.length;
+        while (filled > columnCount && (row[filled - 1] == null || row[filled - 1].isBlank())) {
+            filled--;
+        }
+        if (filled > columnCount || filled < columnCountMin) {
+            throw new MalformedRowException("has " + row.length + " columns instead of " + columnCount + hint(row));
+        }
+        String[] fitted = Arrays.copyOf(row, columnCount);
+        Arrays.fill(fitted, Math.min(filled, columnCount), columnCount, "");
+        return fitted;
+    }
+
+    private String hint(String[] row) {
+        if (Arrays.stream(row)
+                .anyMatch(column ->
+                        column != null && BLANKS_BEFORE_QUOTE.matcher(column).lookingAt())) {
+            return "; csv.ignore.leading.whitespace=true drops the blanks before quotes";
+        }
+        return row.length >= 2 * columnCount
+                ? "; when the line above the table is a title, set csv.skip.lines to the number of lines above the header"
+                : "";
+    }
+
+    /**
+     * The record's key, or null when it has none.
+     *
+     * @throws MalformedRowException when a field is null that may not be null in the key
+     */
+    public @Nullable Object key(Struct value) throws MalformedRowException {
+        if (keySchema == null) {
+            return null;
+        }
+        if (keySchema.type() != Schema.Type.STRUCT) {
+            return value.get(keyFields.get(0));
+        }
+        Struct key = new Struct(keySchema);
+        for (Field field : keyFields) {
+            Field inKey = keySchema.field(field.name());
+            Object fieldValue = value.get(field);
+            if (fieldValue == null && !inKey.schema().isOptional()) {
+                throw new MalformedRowException("field '" + field.name() + "' of the key is empty");
+            }
+            key.put(inKey, fieldValue);
+        }
+        return key;
+    }
+
+    /**
+     * The record's time in milliseconds since the epoch, or null to leave it to whoever writes the record.
+     *
+     * @throws MalformedRowException for a time before the epoch: a record can't have one
+     */
+    public @Nullable Long timestamp(Struct value) throws MalformedRowException {
+        if (timestampField == null) {
+            return null;
+        }
+        Object time = value.get(timestampField);
+        if (time == null) {
+            return null;
+        }
+        long epochMs =
+                time instanceof java.util.Date date ? Timestamp.fromLogical(Timestamp.SCHEMA, date) : (Long) time;
+        if (epochMs < 0) {
+            throw new MalformedRowException("field '" + timestampField.name() + "' is before 1970");
+        }
+        return epochMs;
+    }
+
+    private static int indexOf(FieldSpec spec, ColumnNames columnNames) {
+        int index = columnNames.indexOf(spec.column());
+        if (index < 0) {
+            throw new IllegalArgumentException("there is no column '" + spec.column() + "' for field '" + spec.name()
+                    + "'; the columns are: " + String.join(", ", columnNames.names()) + "; field." + spec.name()
+                    + ".column names another one");
+        }
+        return index;
+    }
+
+    private Field field(String name, String setting) {
+        List<String> names = valueSchema.fields().stream().map(Field::name).toList();
+        int index = ColumnNames.indexOf(names, name);
+        if (index < 0) {
+            throw new IllegalArgumentException(
+                    setting + ": there is no field '" + name + "'; the fields are: " + String.join(", ", names));
+        }
+        return valueSchema.fields().get(index);
+    }
+}

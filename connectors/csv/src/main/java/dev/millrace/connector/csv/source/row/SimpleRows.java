@@ -1,0 +1,51 @@
+package dev.millrace.connector.csv.source.row;
+
+import dev.millrace.connector.csv.format.CsvDialect;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits rows whose columns are unchanged parts of their text. Most rows are like that, and Commons CSV would copy them character
+ * by character. One thread.
+ */
+final class SimpleRows {
+
+    private final char separator;
+    private final char quote;
+    private final List<String> columns = new ArrayList<>();
+
+    private SimpleRows(char separator, char quote) {
+        this.separator = separator;
+        this.quote = quote;
+    }
+
+    /** Returns null for a dialect with other rules than those of RFC 4180. */
+    static @Nullable SimpleRows of(CsvDialect dialect) {
+        boolean isStandard = dialect.quote() != CsvDialect.NONE
+                && dialect.escape() == CsvDialect.NONE
+                && dialect.nulls() == CsvDialect.NullIndicator.NEITHER
+                && dialect.leniencies().isEmpty();
+        return isStandard ? new SimpleRows(dialect.separator(), (char) dialect.quote()) : null;
+    }
+
+    /** Returns the columns; null for a row with a doubled quote or with text after a closing quote. */
+    String @Nullable [] split(String row) {
+        columns.clear();
+        for (int start = 0, end; start <= row.length(); start = end + 1) {
+            if (start < row.length() && row.charAt(start) == quote) {
+                int closing = row.indexOf(quote, start + 1);
+                end = closing + 1;
+                if (closing < 0 || (end < row.length() && row.charAt(end) != separator)) {
+                    return null;
+                }
+                columns.add(row.substring(start + 1, closing));
+            } else {
+                int next = row.indexOf(separator, start);
+                end = next < 0 ? row.length() : next;
+                columns.add(row.substring(start, end));
+            }
+        }
+        return columns.toArray(new String[0]);
+    }
+}

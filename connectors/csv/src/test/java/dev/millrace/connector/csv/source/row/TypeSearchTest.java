@@ -1,0 +1,83 @@
+package dev.millrace.connector.csv.source.row;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypeSearchTest {
+
+    private static String find(String column, String values) {
+        List<String> all = Arrays.asList(values.split("\\|"));
+        return TypeSearch.find(column, all, NumberSymbols.PLAIN).toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            1|20|-3                                         ; int64
+            1||2                                            ; int64
+            0|0.5|12                                        ; float64
+            347.77|-65.19                                   ; float64
+            1.5E-7|2                                        ; float64
+            true|FALSE                                      ; boolean
+            2024-03-01|2024/3/1                             ; date
+            2024-03-01|2024-03-01 10:00                     ; timestamp
+            2015-09-30T15:29:03Z|2015-09-30T15:29:03.5+0200 ; timestamp
+            1/2/2024|27/8/2024                              ; date d/M/yyyy
+            1/2/2024 10:00 pm|8/27/2024 1:05 AM             ; timestamp M/d/yyyy h:mm a
+            01.02.2024 10:00:00                             ; timestamp d.M.yyyy H:mm:ss
+            Tue Jan 31 12:05:08 +0000 2017                  ; timestamp EEE MMM d HH:mm:ss Z yyyy
+            """)
+    void finds(String values, String type) {
+        assertThat(find("c", values)).isEqualTo(type);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            leading zeros                  ; 01067|10115
+            a plus                         ; +491711234567|+12025550123
+            numbers beyond 2^53            ; 325208201740029952
+            more digits than a double      ; 0.12345678901234567
+            long numbers of one length     ; 5551234567|5559876543
+            dates that can be read twice   ; 1/2/2024|3/4/2024
+            impossible dates               ; 2024-02-30
+            years of two digits            ; 31.12.24
+            numbers that are no numbers    ; NaN|1.0
+            letters that could be a number ; 12d|12E5
+            one text among numbers         ; 1|2|n/a
+            commas                         ; 1,5|2,5
+            """)
+    void leaves_as_text(String what, String values) {
+        assertThat(find("c", values)).as(what).isEqualTo("string");
+    }
+
+    @Test
+    void leaves_columns_without_values_and_columns_named_after_codes_as_text() {
+        assertThat(find("c", " | ")).isEqualTo("string");
+        assertThat(find("zip_code", "10115")).isEqualTo("string");
+        assertThat(find("customerPhone", "10115")).isEqualTo("string");
+        assertThat(find("mean", "10115")).isEqualTo("int64");
+    }
+
+    @Test
+    void reads_numbers_with_the_symbols_of_the_settings() {
+        NumberSymbols german = new NumberSymbols(',', '.');
+        assertThat(TypeSearch.find("c", List.of("1.234,5", "7"), german)).isEqualTo(FoundType.FRACTION);
+    }
+
+    @Test
+    void makes_types_that_refuse_what_they_would_change() throws MalformedRowException {
+        FieldType whole = FoundType.WHOLE.fieldType(ZoneOffset.UTC, NumberSymbols.PLAIN);
+        assertThat(whole.parse().value("12")).isEqualTo(12L);
+        assertThat(whole.parse().value("12.0")).isEqualTo(12L);
+        assertThatThrownBy(() -> whole.parse().value("007"))
+                .hasMessage("would lose digits as int64, the type of the first rows; field.NAME.type sets another");
+        assertThatThrownBy(() -> whole.parse().value("A7"))
+                .hasMessage("is no int64, the type of the first rows; field.NAME.type sets another");
+    }
+}

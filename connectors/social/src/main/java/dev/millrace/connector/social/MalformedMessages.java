@@ -1,8 +1,0 @@
-package dev.millrace.connector.social;
-
-/** The handling of malformed messages. */
-enum MalformedMessages {
-    FAIL,
-    SKIP,
-    DEAD_LETTER
-}

@@ -1,2 +1,0 @@
-/** Bluesky's Jetstream. */
-package dev.millrace.connector.social.bluesky;

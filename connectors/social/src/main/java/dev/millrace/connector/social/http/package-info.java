@@ -1,2 +1,0 @@
-/** HTTP and WebSocket connections with timeouts, bounded memory and rate limits. */
-package dev.millrace.connector.social.http;

@@ -1,2 +1,0 @@
-/** Mastodon's streaming API and timelines. */
-package dev.millrace.connector.social.mastodon;

@@ -1,0 +1,99 @@
+package dev.millrace.connector.social.source;
+
+import dev.millrace.connector.social.source.feed.Cursor;
+import dev.millrace.connector.social.source.feed.Post;
+import java.util.Date;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts posts into the buffer as records, and applies the policy for malformed messages. Reader thread only. */
+public final class RecordWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
+
+    private static final Schema POST = SchemaBuilder.struct()
+            .name("dev.millrace.social.Post")
+            .field("id", Schema.STRING_SCHEMA)
+            .field("created_at", Timestamp.SCHEMA)
+            .field("user", Schema.STRING_SCHEMA)
+            .field("text", Schema.STRING_SCHEMA)
+            .field("likes", Schema.INT32_SCHEMA)
+            .field("replies", Schema.INT32_SCHEMA)
+            .field("hashtags", SchemaBuilder.array(Schema.STRING_SCHEMA).build())
+            .build();
+
+    /** The memory of a record and its offset, without the texts. */
+    private static final int RECORD_BYTES = 1_500;
+
+    private static final int STRING_BYTES = 48;
+
+    /** Keeps a dead letter below the producer's default size limit, also when a converter escapes every character. */
+    private static final int DEAD_LETTER_LENGTH_MAX = 100_000;
+
+    private final SocialSourceConfig config;
+    private final Map<String, String> partition;
+    private final RecordBuffer buffer;
+    private long skipped;
+
+    public RecordWriter(SocialSourceConfig config, Map<String, String> partition, RecordBuffer buffer) {
+        this.config = config;
+        this.partition = partition;
+        this.buffer = buffer;
+    }
+
+    void write(Post post, Cursor cursor) throws InterruptedException {
+        Struct value = new Struct(POST)
+                .put("id", post.id())
+                .put("created_at", Date.from(post.createdAt()))
+                .put("user", post.user())
+                .put("text", post.text())
+                .put("likes", post.likes())
+                .put("replies", post.replies())
+                .put("hashtags", post.hashtags());
+        long bytes = RECORD_BYTES + bytes(post.id()) + bytes(post.user()) + bytes(post.text());
+        for (String hashtag : post.hashtags()) {
+            bytes += bytes(hashtag);
+        }
+        buffer.put(
+                new SourceRecord(
+                        partition, cursor.toOffset(), config.topic(), Schema.STRING_SCHEMA, post.id(), POST, value),
+                bytes);
+    }
+
+    void writeMalformed(String message, String reason, Cursor cursor) throws InterruptedException {
+        switch (config.malformedMessages()) {
+            case FAIL ->
+                throw new ConnectException(config.url() + " sent a malformed message (" + reason
+                        + "): set malformed.messages to skip or dead-letter to read on");
+            case SKIP -> {
+                // Logs the 1st, 2nd, 4th, 8th and so on, so that a broken feed does not flood the log.
+                if (Long.bitCount(++skipped) == 1) {
+                    LOG.warn(
+                            "Malformed message skipped: connector={} skipped={} error={}",
+                            config.connectorName(),
+                            skipped,
+                            reason);
+                }
+            }
+            case DEAD_LETTER -> {
+                String redacted = config.token().redact(message);
+                String text = redacted.substring(0, Math.min(redacted.length(), DEAD_LETTER_LENGTH_MAX));
+                var record = new SourceRecord(
+                        partition, cursor.toOffset(), config.malformedTopic(), Schema.STRING_SCHEMA, text);
+                record.headers().addString("social.reason", reason);
+                buffer.put(record, RECORD_BYTES + bytes(text));
+            }
+        }
+    }
+
+    private static long bytes(String text) {
+        return STRING_BYTES + 2L * text.length();
+    }
+}

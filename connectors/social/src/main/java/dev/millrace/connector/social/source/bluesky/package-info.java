@@ -1,0 +1,2 @@
+/** Bluesky's Jetstream. */
+package dev.millrace.connector.social.source.bluesky;

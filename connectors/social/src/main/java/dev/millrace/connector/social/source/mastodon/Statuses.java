@@ -1,0 +1,42 @@
+package dev.millrace.connector.social.source.mastodon;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connector.social.source.feed.Json;
+import dev.millrace.connector.social.source.feed.MalformedMessageException;
+import dev.millrace.connector.social.source.feed.Post;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/** Converts Mastodon's statuses to posts. */
+final class Statuses {
+
+    private Statuses() {}
+
+    /** Returns the post, or null for a boost, which has no text of its own. */
+    static @Nullable Post toPost(JsonNode status) throws MalformedMessageException {
+        if (status.hasNonNull("reblog")) {
+            return null;
+        }
+        long id = Json.position(status, "id");
+        return new Post(
+                id,
+                Long.toString(id),
+                Json.time(status.path("created_at"))
+                        .orElseThrow(() -> new MalformedMessageException("created_at is missing or is not a time")),
+                Json.text(status.path("account"), "acct"),
+                toText(Json.text(status, "content")),
+                status.path("favourites_count").asInt(),
+                status.path("replies_count").asInt(),
+                status.path("tags").findValuesAsText("name"));
+    }
+
+    /** Removes the markup. Line breaks and paragraphs stay, and links keep their full text. */
+    static String toText(String html) {
+        Element body = Jsoup.parseBodyFragment(html).body();
+        body.select("p, blockquote, pre, ul, ol, div, h1, h2, h3, h4, h5, h6")
+                .forEach(block -> block.prependText("\n\n").appendText("\n\n"));
+        body.select("li").forEach(item -> item.appendText("\n"));
+        return body.wholeText().replaceAll("\n{3,}", "\n\n").strip();
+    }
+}

@@ -1,2 +1,0 @@
-/** X's filtered stream and its rules. */
-package dev.millrace.connector.social.x;
