@@ -2,14 +2,14 @@ package dev.millrace.connector.elasticsearch;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.cluster.Cluster;
-import dev.millrace.connector.elasticsearch.document.Document;
-import dev.millrace.connector.elasticsearch.document.DocumentException;
-import dev.millrace.connector.elasticsearch.document.DocumentMaker;
 import dev.millrace.connector.elasticsearch.sink.BulkWriter;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Refusals;
+import dev.millrace.connector.elasticsearch.sink.document.Document;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.cluster.Rest;
-import dev.millrace.connector.elasticsearch.reading.Position;
-import dev.millrace.connector.elasticsearch.reading.Shard;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
 import dev.millrace.connector.elasticsearch.source.IndexLookup;
 import dev.millrace.connector.elasticsearch.source.IndexMonitor;
 import dev.millrace.connector.elasticsearch.source.SourceSettings;
+import dev.millrace.connector.elasticsearch.source.reading.Position;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.cluster.Rest;
-import dev.millrace.connector.elasticsearch.reading.Position;
-import dev.millrace.connector.elasticsearch.reading.Shard;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
 import dev.millrace.connector.elasticsearch.source.Page;
 import dev.millrace.connector.elasticsearch.source.ReadingThread;
 import dev.millrace.connector.elasticsearch.source.ShardReader;
+import dev.millrace.connector.elasticsearch.source.reading.Position;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.millrace.connector.elasticsearch;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -17,12 +19,19 @@ class ArchitectureTest {
             slices().matching("dev.millrace.connector.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule source_and_sink_do_not_know_each_other = slices().matching(
+                    "dev.millrace.connector.elasticsearch.(*)..")
+            .should()
+            .notDependOnEachOther()
+            .ignoreDependency(alwaysTrue(), resideInAPackage("..elasticsearch.cluster"));
+
+    @ArchTest
     static final ArchRule documents_and_positions_know_nothing_of_requests = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.millrace.connector.elasticsearch.document",
-                    "dev.millrace.connector.elasticsearch.mapping",
-                    "dev.millrace.connector.elasticsearch.reading")
+                    "dev.millrace.connector.elasticsearch.sink.document",
+                    "dev.millrace.connector.elasticsearch.source.mapping",
+                    "dev.millrace.connector.elasticsearch.source.reading")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -3,11 +3,11 @@ package dev.millrace.connector.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.elasticsearch.document.Document;
-import dev.millrace.connector.elasticsearch.document.Document.Action;
-import dev.millrace.connector.elasticsearch.document.DocumentException;
-import dev.millrace.connector.elasticsearch.document.DocumentMaker;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
+import dev.millrace.connector.elasticsearch.sink.document.Document;
+import dev.millrace.connector.elasticsearch.sink.document.Document.Action;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;

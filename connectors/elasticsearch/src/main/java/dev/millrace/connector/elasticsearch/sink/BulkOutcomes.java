@@ -1,8 +1,8 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
-import dev.millrace.connector.elasticsearch.document.Document;
 import dev.millrace.connector.elasticsearch.sink.BulkRequests.Outcome;
+import dev.millrace.connector.elasticsearch.sink.document.Document;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

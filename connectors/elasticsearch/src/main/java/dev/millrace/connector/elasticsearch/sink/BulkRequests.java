@@ -8,8 +8,8 @@ import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
 import co.elastic.clients.util.BinaryData;
 import co.elastic.clients.util.ContentType;
 import dev.millrace.connector.elasticsearch.cluster.Statuses;
-import dev.millrace.connector.elasticsearch.document.Document;
-import dev.millrace.connector.elasticsearch.document.Document.Action;
+import dev.millrace.connector.elasticsearch.sink.document.Document;
+import dev.millrace.connector.elasticsearch.sink.document.Document.Action;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
-import dev.millrace.connector.elasticsearch.document.Document;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
+import dev.millrace.connector.elasticsearch.sink.document.Document;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;

@@ -1,9 +1,9 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
-import dev.millrace.connector.elasticsearch.document.DocumentMaker;
-import dev.millrace.connector.elasticsearch.document.DocumentMaker.NullValues;
-import dev.millrace.connector.elasticsearch.document.IndexName;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker.NullValues;
+import dev.millrace.connector.elasticsearch.sink.document.IndexName;
 import dev.millrace.connector.values.SettingException;
 import java.util.Locale;
 import java.util.Map;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
-import dev.millrace.connector.elasticsearch.reading.Shard;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.values.SettingException;
 import java.util.Arrays;
 import java.util.List;

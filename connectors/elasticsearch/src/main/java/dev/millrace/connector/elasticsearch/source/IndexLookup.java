@@ -3,7 +3,7 @@ package dev.millrace.connector.elasticsearch.source;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
-import dev.millrace.connector.elasticsearch.reading.Shard;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

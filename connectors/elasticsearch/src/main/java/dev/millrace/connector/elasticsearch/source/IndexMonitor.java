@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.source;
 
-import dev.millrace.connector.elasticsearch.reading.Shard;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

@@ -1,12 +1,12 @@
 package dev.millrace.connector.elasticsearch.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connector.elasticsearch.mapping.DocumentReader;
-import dev.millrace.connector.elasticsearch.mapping.Findings;
-import dev.millrace.connector.elasticsearch.mapping.Hit;
-import dev.millrace.connector.elasticsearch.reading.Position;
-import dev.millrace.connector.elasticsearch.reading.Shard;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig.Metadata;
+import dev.millrace.connector.elasticsearch.source.mapping.DocumentReader;
+import dev.millrace.connector.elasticsearch.source.mapping.Findings;
+import dev.millrace.connector.elasticsearch.source.mapping.Hit;
+import dev.millrace.connector.elasticsearch.source.reading.Position;
+import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.connect.data.Schema;

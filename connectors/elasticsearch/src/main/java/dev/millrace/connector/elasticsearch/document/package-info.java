@@ -1,2 +1,0 @@
-/** Converts records to documents: index, id, version and JSON. */
-package dev.millrace.connector.elasticsearch.document;

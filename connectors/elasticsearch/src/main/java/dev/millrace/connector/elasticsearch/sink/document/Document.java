@@ -1,0 +1,39 @@
+package dev.millrace.connector.elasticsearch.sink.document;
+
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One change of an index.
+ *
+ * @param record the record it was made from
+ * @param id null for an id that the server generates
+ * @param version for the actions {@link Action#INDEX} and {@link Action#DELETE}: the server ignores a change that is older than
+ *     the document; null for none
+ * @param json the document; empty for {@link Action#DELETE}
+ */
+public record Document(
+        SinkRecord record,
+        String index,
+        @Nullable String id,
+        Action action,
+        @Nullable Long version,
+        byte[] json) {
+
+    /** Returns whether the change alters an existing document without a version that keeps it in its place. */
+    public boolean dependsOnOrder() {
+        return version == null && (action == Action.UPSERT || action == Action.DELETE);
+    }
+
+    /** The kinds of changes. */
+    public enum Action {
+        /** Writes the document, and replaces one with the same id. */
+        INDEX,
+        /** Writes the document if there is none with the same id. Data streams accept no other action. */
+        CREATE,
+        /** Merges the fields into an existing document, or writes a new one. */
+        UPSERT,
+        /** Deletes the document. */
+        DELETE
+    }
+}

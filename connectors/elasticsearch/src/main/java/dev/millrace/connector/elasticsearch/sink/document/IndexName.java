@@ -1,0 +1,109 @@
+package dev.millrace.connector.elasticsearch.sink.document;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A format for index names: text with {@code ${topic}}, {@code ${timestamp:PATTERN}} for the record's time in UTC, and {@code
+ * ${field:NAME}} for a field of the value, where dots lead into nested fields. Immutable.
+ */
+public final class IndexName {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(?<kind>[a-z]+)(?::(?<argument>[^}]*))?}");
+
+    /** One piece of a name. */
+    private interface Part {
+        String of(SinkRecord record) throws DocumentException;
+    }
+
+    private final List<Part> parts = new ArrayList<>();
+
+    /** @throws IllegalArgumentException for an unknown placeholder or a wrong pattern */
+    public IndexName(String format) {
+        Matcher placeholder = PLACEHOLDER.matcher(format);
+        int start = 0;
+        while (placeholder.find()) {
+            addText(format.substring(start, placeholder.start()));
+            parts.add(part(placeholder.group(), placeholder.group("kind"), placeholder.group("argument")));
+            start = placeholder.end();
+        }
+        addText(format.substring(start));
+    }
+
+    /**
+     * Returns names that belong to topics.
+     *
+     * @param names the name for each topic
+     */
+    public static IndexName ofTopics(Map<String, String> names) {
+        IndexName name = new IndexName("");
+        name.parts.add(record -> {
+            String found = names.get(record.topic());
+            if (found == null) {
+                throw new DocumentException(
+                        "topic " + record.topic() + " is missing in topic.to.external.resource.mapping");
+            }
+            return found;
+        });
+        return name;
+    }
+
+    private void addText(String text) {
+        if (text.contains("${")) {
+            throw new IllegalArgumentException("'" + text + "' has a placeholder that is not closed");
+        }
+        if (!text.isEmpty()) {
+            parts.add(record -> text);
+        }
+    }
+
+    private static Part part(String placeholder, String kind, @Nullable String argument) {
+        if (kind.equals("topic") && argument == null) {
+            return SinkRecord::topic;
+        }
+        if (kind.equals("timestamp") && argument != null) {
+            DateTimeFormatter pattern =
+                    DateTimeFormatter.ofPattern(argument, Locale.ROOT).withZone(ZoneOffset.UTC);
+            return record -> pattern.format(time(record));
+        }
+        if (kind.equals("field") && argument != null && !argument.isEmpty()) {
+            return record -> field(record, argument);
+        }
+        throw new IllegalArgumentException(
+                placeholder + " is unknown; there are ${topic}, ${timestamp:yyyy.MM.dd} and ${field:NAME}");
+    }
+
+    /** Returns the name for a record, in lower case as Elasticsearch requires it. */
+    public String of(SinkRecord record) throws DocumentException {
+        StringBuilder name = new StringBuilder();
+        for (Part part : parts) {
+            name.append(part.of(record));
+        }
+        return name.toString().toLowerCase(Locale.ROOT);
+    }
+
+    private static Instant time(SinkRecord record) throws DocumentException {
+        Long timestamp = record.timestamp();
+        if (timestamp == null) {
+            throw new DocumentException("the record has no timestamp, which the name of its index needs");
+        }
+        return Instant.ofEpochMilli(timestamp);
+    }
+
+    private static String field(SinkRecord record, String name) throws DocumentException {
+        Object value = Fields.find(record.value(), name);
+        if (value == null) {
+            throw new DocumentException("field '" + name + "' is missing, which the name of its index needs");
+        }
+        return value.toString();
+    }
+}

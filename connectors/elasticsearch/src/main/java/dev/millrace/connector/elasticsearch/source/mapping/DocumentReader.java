@@ -1,0 +1,96 @@
+package dev.millrace.connector.elasticsearch.source.mapping;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the documents of an index to structs with a schema, or to maps without one. Immutable. */
+public final class DocumentReader {
+
+    /** Null for documents without a schema. */
+    private final @Nullable ObjectReader reader;
+
+    private final boolean addsMetadata;
+
+    private DocumentReader(@Nullable ObjectReader reader, boolean addsMetadata) {
+        this.reader = reader;
+        this.addsMetadata = addsMetadata;
+    }
+
+    /** @param addsMetadata whether values have index, id and version as fields */
+    public static DocumentReader schemaless(boolean addsMetadata) {
+        return new DocumentReader(null, addsMetadata);
+    }
+
+    /**
+     * Returns a reader for the documents of an index.
+     *
+     * @param name the name of the schema
+     * @param mapping the index's mapping
+     * @param arrays the paths of fields that have several values
+     * @param addsMetadata whether values have index, id and version as fields
+     */
+    public static DocumentReader of(String name, JsonNode mapping, Set<String> arrays, boolean addsMetadata) {
+        return new DocumentReader(new Mapping(arrays).document(name, mapping, addsMetadata), addsMetadata);
+    }
+
+    /** Returns null for documents without a schema. */
+    public @Nullable Schema schema() {
+        return reader == null ? null : reader.schema();
+    }
+
+    /**
+     * Converts a document.
+     *
+     * @param findings receives what can't be converted; the value is incomplete then
+     */
+    public @Nullable Object read(Hit hit, Findings findings) {
+        findings.begin(hit.id(), hit.ignored());
+        if (reader == null) {
+            Map<String, @Nullable Object> value = new LinkedHashMap<>();
+            if (addsMetadata) {
+                value.put("_index", hit.index());
+                value.put("_id", hit.id());
+                value.put("_version", hit.version());
+            }
+            hit.source().properties().forEach(field -> value.put(field.getKey(), plain(field.getValue())));
+            return value;
+        }
+        Struct value = reader.read(hit.source(), findings);
+        if (value != null && addsMetadata) {
+            value.put("_index", hit.index()).put("_id", hit.id()).put("_version", hit.version());
+        }
+        return value;
+    }
+
+    private static @Nullable Object plain(JsonNode value) {
+        if (value.isObject()) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            value.properties().forEach(field -> fields.put(field.getKey(), plain(field.getValue())));
+            return fields;
+        }
+        if (value.isArray()) {
+            List<@Nullable Object> elements = new ArrayList<>(value.size());
+            value.forEach(element -> elements.add(plain(element)));
+            return elements;
+        }
+        if (value.isNull()) {
+            return null;
+        }
+        if (value.isBoolean()) {
+            return value.booleanValue();
+        }
+        if (value.isNumber()) {
+            return value.canConvertToLong() && value.isIntegralNumber()
+                    ? (Object) value.longValue()
+                    : (Object) value.doubleValue();
+        }
+        return value.asText();
+    }
+}
