@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +20,9 @@ import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +39,11 @@ public final class Plugins implements Closeable {
     /** The JDK's iterator of services may fail in the same way for ever. */
     private static final int SERVICE_ERRORS_MAX = 100;
 
+    /** The system property with the folders of the bundled plugins, separated by commas. */
+    private static final String BUNDLED = "millrace.plugin.path";
+
     private final List<String> pluginPath;
+    private final List<Path> bundled = new ArrayList<>();
     private final ClassLoader parent;
     private final KafkaRuntime kafkaRuntime;
     private final List<PluginClassLoader> loaders = new ArrayList<>();
@@ -53,8 +61,8 @@ public final class Plugins implements Closeable {
     }
 
     /**
-     * Finds the plugins on the class path of {@code parent} and on the plugin path. Unusable locations are logged and left
-     * out.
+     * Finds the plugins on the class path of {@code parent}, the bundled ones, and those on the plugin path. Unusable locations
+     * are logged and left out.
      *
      * @param discovery the value of {@code plugin.discovery} (KIP-898): service_load, only_scan, hybrid_warn or hybrid_fail
      * @throws ConfigException when an entry of the plugin path does not exist, or with hybrid_fail when a plugin has no
@@ -63,17 +71,30 @@ public final class Plugins implements Closeable {
     public static Plugins discover(List<String> pluginPath, String discovery, ClassLoader parent) {
         String kafkaRuntime = System.getProperty(KafkaRuntime.FOLDER);
         return discover(
+                Arrays.stream(System.getProperty(BUNDLED, "").split(","))
+                        .filter(folder -> !folder.isEmpty())
+                        .toList(),
                 pluginPath,
                 discovery,
                 parent,
                 KafkaRuntime.in(kafkaRuntime == null ? null : Path.of(kafkaRuntime), parent));
     }
 
-    static Plugins discover(List<String> pluginPath, String discovery, ClassLoader parent, KafkaRuntime kafkaRuntime) {
-        Plugins plugins = new Plugins(pluginPath, parent, kafkaRuntime);
+    static Plugins discover(
+            List<String> bundledPath,
+            List<String> pluginPath,
+            String discovery,
+            ClassLoader parent,
+            KafkaRuntime kafkaRuntime) {
+        Plugins plugins = new Plugins(
+                Stream.concat(bundledPath.stream(), pluginPath.stream()).toList(), parent, kafkaRuntime);
         String mode = discovery.toLowerCase(Locale.ROOT);
         plugins.addServices(parent);
-        for (Path path : PluginLocation.on(pluginPath)) {
+        plugins.bundled.addAll(PluginLocation.on(bundledPath));
+        // Of two copies with one version the later wins: a user's copy may have further drivers.
+        Set<Path> locations = new LinkedHashSet<>(plugins.bundled);
+        locations.addAll(PluginLocation.on(pluginPath));
+        for (Path path : locations) {
             try {
                 plugins.addLocation(PluginLocation.of(path), mode);
             } catch (ConfigException e) {
@@ -176,23 +197,31 @@ public final class Plugins implements Closeable {
                         .add(className);
             }
             candidates.forEach((alias, classNames) -> {
-                List<String> own = classNames.stream()
-                        .filter(className ->
-                                !Objects.requireNonNull(plugins.get(className)).isIsolated())
-                        .toList();
-                // An added folder must not change the meaning of a name that worked without it.
-                if (own.size() == 1 || classNames.size() == 1) {
-                    Objects.requireNonNull(classNameByAlias.get(type))
-                            .put(
-                                    alias,
-                                    own.size() == 1
-                                            ? own.get(0)
-                                            : classNames.iterator().next());
+                List<String> first = classNames.stream()
+                        .collect(Collectors.groupingBy(
+                                className -> aliasRank(Objects.requireNonNull(plugins.get(className))),
+                                TreeMap::new,
+                                Collectors.toList()))
+                        .firstEntry()
+                        .getValue();
+                if (first.size() == 1) {
+                    Objects.requireNonNull(classNameByAlias.get(type)).put(alias, first.get(0));
                 } else {
                     LOG.warn("The alias {} could mean any of {}: use the class name", alias, classNames);
                 }
             });
         });
+    }
+
+    /**
+     * Orders the plugins that share an alias. No folder changes the meaning of a name on the class path, and a name in a
+     * config that was moved from Kafka Connect keeps meaning the plugin that was moved with it.
+     */
+    private int aliasRank(Plugin plugin) {
+        if (!plugin.isIsolated()) {
+            return 0;
+        }
+        return bundled.contains(Path.of(plugin.location())) ? 2 : 1;
     }
 
     /** Returns all plugins of a type, by class name. */

@@ -41,6 +41,7 @@ class KafkaRuntimeTest {
 
     private Plugins discover() {
         return Plugins.discover(
+                List.of(),
                 List.of(folder.resolve("plugins").toString()),
                 "hybrid_warn",
                 getClass().getClassLoader(),

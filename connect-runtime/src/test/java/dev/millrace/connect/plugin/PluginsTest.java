@@ -97,6 +97,29 @@ class PluginsTest {
     }
 
     @Test
+    void the_plugin_path_adds_to_the_bundled_plugins_and_wins_an_alias(@TempDir Path bundled) throws IOException {
+        for (Path folder : List.of(bundled, pluginPath)) {
+            String name = (folder.equals(bundled) ? "bundled" : "added") + ".TextConverter";
+            new SourceJar()
+                    .with(
+                            name,
+                            "public class TextConverter extends org.apache.kafka.connect.storage.StringConverter {}")
+                    .withService(Converter.class, name)
+                    .write(folder.resolve("example/example.jar"));
+        }
+        ClassLoader parent = getClass().getClassLoader();
+        try (Plugins plugins = Plugins.discover(
+                List.of(bundled.toString()),
+                List.of(pluginPath.toString()),
+                "service_load",
+                parent,
+                KafkaRuntime.in(null, parent))) {
+            assertThat(plugins.findAny("bundled.TextConverter").location()).startsWith(bundled.toString());
+            assertThat(plugins.findAny("TextConverter").className()).isEqualTo("added.TextConverter");
+        }
+    }
+
+    @Test
     void a_broken_folder_leaves_the_other_plugins_as_they_are() throws IOException {
         bringSink("good");
         Files.createDirectories(pluginPath.resolve("broken"));
