@@ -17,6 +17,7 @@ import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -188,14 +190,31 @@ final class ConfigValidator {
         int errors = settings.stream()
                 .mapToInt(setting -> setting.value().errors().size())
                 .sum();
-        Map<String, String> unknown = UnknownSettings.in(config, known, own.names());
-        unknown.forEach((name, warning) -> SettingAnswers.warn(settings, name, config.get(name), warning));
+        Map<String, String> warnings = new TreeMap<>();
+        Set<String> mistakes = new HashSet<>();
+        new UnknownSettings(known, own.names(), step -> declaresAll(values.get(step + "type")))
+                .in(config)
+                .forEach((name, remark) -> {
+                    SettingAnswers.warn(settings, name, config.get(name), remark.message());
+                    warnings.put(name, remark.message());
+                    if (remark.mistake()) {
+                        mistakes.add(name);
+                    }
+                });
         return new ConfigValidation(
                 config.getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""),
                 errors,
                 List.copyOf(groups),
                 settings,
-                unknown);
+                warnings,
+                mistakes);
+    }
+
+    /** Kafka's and Millrace's transformations read only the settings that they define. Others, such as Debezium's, read more. */
+    private static boolean declaresAll(@Nullable ConfigValue type) {
+        String className = type == null ? "" : String.valueOf(type.value());
+        return className.startsWith("org.apache.kafka.connect.transforms.")
+                || className.startsWith("dev.millrace.connector.");
     }
 
     /** Merges the results for a setting that both the plugin and the runtime define. Errors of either count. */

@@ -5,7 +5,6 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.definition.UnknownSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,9 +104,9 @@ public final class ConnectorCheck {
                             new Problem(
                                     connector,
                                     setting,
-                                    UnknownSettings.isPassedOn(setting)
-                                            ? Problem.Severity.WARNING
-                                            : Problem.Severity.UNKNOWN_SETTING,
+                                    validation.mistakes().contains(setting)
+                                            ? Problem.Severity.UNKNOWN_SETTING
+                                            : Problem.Severity.WARNING,
                                     message)));
             for (ConfigValidation.Setting setting : validation.configs()) {
                 List<String> errors = setting.value().errors();

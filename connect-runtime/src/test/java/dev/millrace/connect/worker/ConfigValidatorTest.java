@@ -83,6 +83,14 @@ class ConfigValidatorTest {
     }
 
     @Test
+    void an_undeclared_setting_of_one_of_kafkas_transformations_is_a_mistake() throws IOException {
+        config.putAll(Map.of("transforms", "t", "transforms.t.type", "TimestampRouter", "transforms.t.color", "red"));
+
+        assertThat(validate().mistakes()).containsExactly("transforms.t.color");
+        assertThat(validate().warnings().get("transforms.t.color")).contains("timestamp.format");
+    }
+
+    @Test
     void a_transformation_that_cannot_be_closed_before_it_is_configured_is_valid() throws IOException {
         config.putAll(Map.of("transforms", "t", "transforms.t.type", "TimestampRouter"));
 

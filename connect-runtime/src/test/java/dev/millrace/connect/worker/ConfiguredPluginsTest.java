@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.plugin.SourceJar;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,22 @@ class ConfiguredPluginsTest {
     @AfterAll
     static void close() throws IOException {
         installed.close();
+    }
+
+    @Test
+    void kafkas_json_converter_is_the_exact_one() {
+        var converters = plugins.converters(Map.of("header.converter", "JsonConverter"));
+        var number = new BigDecimal("18446744073709551615");
+        var record = new SourceRecord(null, null, "t", null, number, null, number);
+        record.headers().add("h", number, null);
+
+        var written = converters.toBroker(record);
+
+        assertThat(List.of(
+                        written.key(),
+                        written.value(),
+                        written.headers().lastHeader("h").value()))
+                .allSatisfy(json -> assertThat(json).asString(UTF_8).endsWith(":18446744073709551615}"));
     }
 
     private static Map<String, String> requiring(String version) {

@@ -4,19 +4,22 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a validation, setting by setting.
  *
  * @param warnings a message for each unknown setting, by name; clients find it as the documentation of that setting
+ * @param mistakes the settings among them that a strict check refuses
  */
 public record ConfigValidation(
         String name,
         @JsonProperty("error_count") int errorCount,
         List<String> groups,
         List<Setting> configs,
-        @JsonIgnore Map<String, String> warnings) {
+        @JsonIgnore Map<String, String> warnings,
+        @JsonIgnore Set<String> mistakes) {
 
     /**
      * A setting.

@@ -2,6 +2,8 @@ package dev.millrace.connect.worker.definition;
 
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plugin.NearestName;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
@@ -28,63 +33,129 @@ public final class UnknownSettings {
             ConnectorDefinition.CONSUMER_OVERRIDE,
             ConnectorDefinition.ADMIN_OVERRIDE);
 
+    /** Each transformation and predicate has this setting. The group is its prefix. */
+    private static final Pattern STEP = Pattern.compile("((?:transforms|predicates)\\..+\\.)plugin\\.version");
+
+    private static final Pattern INTERNAL_CONVERTER = Pattern.compile("internal\\.(key|value)\\.converter(\\..*)?");
+
     /** A longer list of settings would hide the message. */
     private static final int LISTED_MAX = 40;
 
-    private UnknownSettings() {}
+    /**
+     * A remark on a setting.
+     *
+     * @param mistake whether the setting is certain to miss its purpose; a strict check refuses it
+     */
+    public record Remark(String message, boolean mistake) {}
+
+    private final Set<String> known;
+    private final Set<String> own;
+    private final Predicate<String> declaresAll;
 
     /**
-     * Returns a message for each unknown setting, by name.
+     * Creates the check for one connector.
      *
-     * @param defined the settings that the runtime and the plugin define, or that the plugin has validated
-     * @param own those among them that the plugin defines
+     * @param defined the settings that the runtime and the plugins define, or that the connector has validated
+     * @param own those among them that the connector defines
+     * @param declaresAll whether the transformation or predicate with this prefix is known to read only what it defines
      */
-    public static SortedMap<String, String> in(Map<String, String> config, Set<String> defined, Set<String> own) {
-        Set<String> known = new HashSet<>(defined);
+    public UnknownSettings(Set<String> defined, Set<String> own, Predicate<String> declaresAll) {
+        this.known = new HashSet<>(defined);
+        this.own = own;
+        this.declaresAll = declaresAll;
         known.addAll(RestartPolicy.define(new ConfigDef()).names());
-        SortedMap<String, String> unknown = new TreeMap<>();
-        for (String setting : new TreeSet<>(config.keySet())) {
-            if (known.contains(setting) || isForTopics(setting, known)) {
-                continue;
-            }
-            Optional<String> near = nearest(setting, known);
-            if (near.isPresent()) {
-                unknown.put(setting, "unknown setting " + setting + ": did you mean " + near.get() + "?");
-            } else if (!isPassedOn(setting) && !beginsLikeOneOf(own, setting)) {
-                String all = own.size() > LISTED_MAX ? "" : "; the plugin has " + String.join(", ", new TreeSet<>(own));
-                unknown.put(setting, "unknown setting " + setting + ": remove it, or correct its name" + all);
-            }
-        }
-        return unknown;
     }
 
-    /** Returns whether a setting is for a converter or client. An unknown one is a warning, never an error. */
-    public static boolean isPassedOn(String setting) {
-        return PASSED_ON.stream().anyMatch(setting::startsWith);
+    /** Returns a remark for each unknown setting, by name. */
+    public SortedMap<String, Remark> in(Map<String, String> config) {
+        SortedMap<String, Remark> remarks = new TreeMap<>();
+        for (String setting : config.keySet()) {
+            if (!known.contains(setting) && !isForTopics(setting)) {
+                remark(setting).ifPresent(remark -> remarks.put(setting, remark));
+            }
+        }
+        return remarks;
+    }
+
+    /** Returns whether a setting is one of those that Kafka Connect has ignored since its release 3.0. */
+    public static boolean isForInternalConverter(String setting) {
+        return INTERNAL_CONVERTER.matcher(setting).matches();
+    }
+
+    public static String internalConverterNote(String setting) {
+        return setting + " is ignored, because offsets and configs are always stored as JSON: remove it";
+    }
+
+    private Optional<Remark> remark(String setting) {
+        if (isForInternalConverter(setting)) {
+            return Optional.of(new Remark(internalConverterNote(setting), false));
+        }
+        Optional<String> passedOn =
+                PASSED_ON.stream().filter(setting::startsWith).findFirst();
+        Optional<String> step = stepOf(setting);
+        Optional<String> near = nearest(setting, passedOn.or(() -> step).orElse(""));
+        if (near.isPresent()) {
+            return Optional.of(new Remark(
+                    "unknown setting " + setting + ": did you mean " + near.get() + "?", passedOn.isEmpty()));
+        }
+        if (step.isPresent()) {
+            return Optional.of(ofStep(setting, step.get()));
+        }
+        return passedOn.isPresent() || beginsLikeAnOwn(setting) ? Optional.empty() : Optional.of(mistake(setting, own));
+    }
+
+    private Remark ofStep(String setting, String prefix) {
+        List<String> declared = namesAfter(prefix);
+        if (declaresAll.test(prefix)) {
+            return mistake(setting, declared);
+        }
+        return new Remark(
+                setting + " is passed on, but the plugin does not declare it: check its name" + listed(declared),
+                false);
+    }
+
+    private static Remark mistake(String setting, Collection<String> declared) {
+        return new Remark("unknown setting " + setting + ": remove it, or correct its name" + listed(declared), true);
+    }
+
+    private static String listed(Collection<String> names) {
+        return names.size() > LISTED_MAX ? "" : "; the plugin has " + String.join(", ", new TreeSet<>(names));
+    }
+
+    /** Returns the prefix of the transformation or predicate that a setting belongs to. An alias may contain dots. */
+    private Optional<String> stepOf(String setting) {
+        return known.stream()
+                .map(STEP::matcher)
+                .filter(Matcher::matches)
+                .map(version -> version.group(1))
+                .filter(setting::startsWith)
+                .max(Comparator.comparingInt(String::length));
     }
 
     /**
      * Returns whether a setting is for a group of topics. These take all topic settings of the broker, which refuses
      * others.
      */
-    private static boolean isForTopics(String setting, Set<String> known) {
+    private boolean isForTopics(String setting) {
         return known.stream()
                 .filter(name -> name.startsWith("topic.creation.") && name.endsWith(".include"))
                 .anyMatch(name -> setting.startsWith(name.substring(0, name.length() - "include".length())));
     }
 
-    /** Returns the nearest known name. Common prefixes are left out, because longer names may differ in more letters. */
-    private static Optional<String> nearest(String setting, Set<String> known) {
-        String prefix =
-                PASSED_ON.stream().filter(setting::startsWith).findFirst().orElse("");
-        List<String> candidates = known.stream()
+    /** Returns the nearest known name. The common prefix is left out, because longer names may differ in more letters. */
+    private Optional<String> nearest(String setting, String prefix) {
+        return NearestName.of(setting.substring(prefix.length()), namesAfter(prefix))
+                .map(prefix::concat);
+    }
+
+    private List<String> namesAfter(String prefix) {
+        return known.stream()
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length()))
                 .toList();
-        return NearestName.of(setting.substring(prefix.length()), candidates).map(prefix::concat);
     }
 
-    private static boolean beginsLikeOneOf(Set<String> own, String setting) {
+    private boolean beginsLikeAnOwn(String setting) {
         int dot = setting.indexOf('.');
         return dot > 0 && own.stream().anyMatch(name -> name.startsWith(setting.substring(0, dot + 1)));
     }

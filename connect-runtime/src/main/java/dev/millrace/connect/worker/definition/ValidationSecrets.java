@@ -42,7 +42,8 @@ public final class ValidationSecrets {
                     setting.definition(),
                     new Value(value.name(), text, value.recommendedValues(), errors, value.visible())));
         }
-        return new ConfigValidation(result.name(), result.errorCount(), result.groups(), settings, result.warnings());
+        return new ConfigValidation(
+                result.name(), result.errorCount(), result.groups(), settings, result.warnings(), result.mistakes());
     }
 
     private static boolean isDefault(Setting setting, String text) {

@@ -20,17 +20,27 @@ class UnknownSettingsTest {
             "topic.creation.default.include",
             "topic.creation.default.partitions",
             "value.converter.schemas.enable",
-            "consumer.override.max.poll.records");
+            "consumer.override.max.poll.records",
+            "transforms.unwrap.plugin.version",
+            "transforms.unwrap.add.fields",
+            "transforms.route.plugin.version",
+            "transforms.route.regex");
+
+    private static final UnknownSettings CHECK = new UnknownSettings(KNOWN, OWN, "transforms.route."::equals);
+
+    private static UnknownSettings.Remark remark(String setting) {
+        return CHECK.in(Map.of(setting, "y")).get(setting);
+    }
 
     private static List<String> in(String setting) {
-        return List.copyOf(UnknownSettings.in(Map.of("name", "x", "insert.mode", "upsert", setting, "y"), KNOWN, OWN)
-                .values());
+        return CHECK.in(Map.of("name", "x", "insert.mode", "upsert", setting, "y")).values().stream()
+                .map(UnknownSettings.Remark::message)
+                .toList();
     }
 
     @Test
     void of_a_config_that_is_right_are_none() {
-        assertThat(UnknownSettings.in(Map.of("name", "x", "batch.size", "1"), KNOWN, OWN))
-                .isEmpty();
+        assertThat(CHECK.in(Map.of("name", "x", "batch.size", "1"))).isEmpty();
     }
 
     @Test
@@ -66,6 +76,33 @@ class UnknownSettingsTest {
         assertThat(in("consumer.override.max.pol.records"))
                 .containsExactly("unknown setting consumer.override.max.pol.records: did you mean"
                         + " consumer.override.max.poll.records?");
+    }
+
+    @Test
+    void of_a_transformation_that_may_read_more_than_it_declares_are_passed_on() {
+        assertThat(remark("transforms.unwrap.replace.null.with.default"))
+                .isEqualTo(new UnknownSettings.Remark(
+                        "transforms.unwrap.replace.null.with.default is passed on, but the plugin does not declare it:"
+                                + " check its name; the plugin has add.fields, plugin.version",
+                        false));
+        assertThat(remark("transforms.unwrap.add.feilds").mistake()).isTrue();
+    }
+
+    @Test
+    void of_another_transformation_are_mistakes_that_list_its_own_settings() {
+        assertThat(remark("transforms.route.color"))
+                .isEqualTo(new UnknownSettings.Remark(
+                        "unknown setting transforms.route.color: remove it, or correct its name; the plugin has"
+                                + " plugin.version, regex",
+                        true));
+    }
+
+    @Test
+    void of_the_internal_converters_are_ignored_with_a_note() {
+        for (String setting : List.of("internal.key.converter.schemas.enable", "internal.value.converter")) {
+            assertThat(remark(setting).message()).startsWith(setting + " is ignored");
+            assertThat(remark(setting).mistake()).isFalse();
+        }
     }
 
     @Test
