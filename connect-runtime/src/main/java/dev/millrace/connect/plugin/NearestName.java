@@ -16,7 +16,11 @@ public final class NearestName {
      * equal.
      */
     public static Optional<String> of(String name, Collection<String> candidates) {
-        int editsMax = Math.max(2, name.length() / 3);
+        return within(Math.max(2, name.length() / 3), name, candidates);
+    }
+
+    /** Returns the candidate with the fewest edits, if they are at most {@code editsMax}. */
+    public static Optional<String> within(int editsMax, String name, Collection<String> candidates) {
         String wanted = name.toLowerCase(Locale.ROOT);
         return candidates.stream()
                 .filter(candidate -> edits(wanted, candidate.toLowerCase(Locale.ROOT)) <= editsMax)

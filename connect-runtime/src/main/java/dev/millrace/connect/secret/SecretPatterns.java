@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes secrets by the name of their setting, and by their place in URLs and connection strings. */
-final class SecretPatterns {
+public final class SecretPatterns {
 
     /** A part of a value. The end is exclusive. */
     record Span(int start, int end) {}
@@ -39,7 +39,7 @@ final class SecretPatterns {
 
     private SecretPatterns() {}
 
-    static boolean isSecretName(String setting) {
+    public static boolean isSecretName(String setting) {
         return NAME.matcher(setting).find();
     }
 

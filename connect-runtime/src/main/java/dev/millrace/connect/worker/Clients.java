@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -130,16 +131,20 @@ public final class Clients {
 
     /** Creates an admin client for the cluster that a source writes to. */
     public Admin targetAdmin(Owner owner) {
-        Map<String, Object> settings = towardsTarget(config.adminSettings(), owner);
-        settings.putAll(overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
-        return ClientFactory.admin(settings);
+        return ClientFactory.admin(targetAdminSettings(owner));
+    }
+
+    Map<String, Object> targetAdminSettings(Owner owner) {
+        return config.adminSettings(targetConnection(owner), adminOverrides(owner));
     }
 
     /** Creates the consumer of a source's own offset topic. */
     Consumer<byte[], byte[]> offsetConsumer(Owner owner) {
-        Map<String, Object> settings = towardsTarget(config.consumerSettings(), owner);
-        settings.putAll(overrides(owner, CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER));
-        return storageConsumer(settings);
+        return storageConsumer(offsetConsumerSettings(owner));
+    }
+
+    Map<String, Object> offsetConsumerSettings(Owner owner) {
+        return config.consumerSettings(targetConnection(owner), consumerOverrides(owner));
     }
 
     Producer<byte[], byte[]> offsetProducer(Owner owner) {
@@ -152,30 +157,48 @@ public final class Clients {
         return ClientFactory.producer(settings);
     }
 
-    /** Adds the connection of the source's producer, if that leads to another cluster. */
-    public Map<String, Object> towardsTarget(Map<String, Object> settings, Owner owner) {
-        if (writesElsewhere(owner)) {
-            sourceProducerSettings(owner).forEach((name, value) -> {
-                if (name.matches("(bootstrap|security|ssl|sasl)\\..*")) {
-                    settings.put(name, value);
-                }
-            });
+    /** Returns the connection of the connector's producer if that leads to another cluster, else no settings. */
+    private Map<String, Object> targetConnection(Owner owner) {
+        if (!writesElsewhere(owner)) {
+            return Map.of();
         }
+        Map<String, Object> connection = sourceProducerSettings(owner);
+        connection
+                .keySet()
+                .removeIf(name -> ProducerConfig.configNames().contains(name)
+                        && !name.matches("(bootstrap|security|ssl|sasl)\\..*"));
+        return connection;
+    }
+
+    /** Creates the admin client for the worker's own topics. */
+    Admin storageAdmin() {
+        return ClientFactory.admin(storageAdminSettings());
+    }
+
+    Map<String, Object> storageAdminSettings() {
+        Map<String, Object> settings = config.storageClientSettings(AdminClientConfig.configNames());
+        settings.put(AdminClientConfig.CLIENT_ID_CONFIG, config.groupId() + "-admin");
         return settings;
     }
 
-    Admin admin() {
-        Map<String, Object> settings = config.adminSettings();
-        settings.put(AdminClientConfig.CLIENT_ID_CONFIG, config.groupId() + "-admin");
-        return ClientFactory.admin(settings);
+    /** Creates the admin client that connectors share. Empty if it would equal the {@link #storageAdmin}. */
+    Optional<Admin> connectorsAdmin() {
+        if (config.withPrefix("admin.").isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ClientFactory.admin(
+                config.adminSettings(Map.of(AdminClientConfig.CLIENT_ID_CONFIG, config.groupId() + "-connectors"))));
     }
 
     /** Creates an admin client for a connector that overrides the worker's connection. */
     Admin admin(Owner owner) {
-        Map<String, Object> settings = config.adminSettings();
-        settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "connector-adminclient-" + owner.task());
-        settings.putAll(overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN));
-        return ClientFactory.admin(settings);
+        return ClientFactory.admin(adminSettings(owner));
+    }
+
+    Map<String, Object> adminSettings(Owner owner) {
+        return config.adminSettings(
+                Map.of(AdminClientConfig.CLIENT_ID_CONFIG, "connector-adminclient-" + owner.task()),
+                adminOverrides(owner));
     }
 
     static boolean overridesAdmin(Map<String, String> config) {
@@ -222,8 +245,8 @@ public final class Clients {
         settings.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
         settings.put(ProducerConfig.CLIENT_ID_CONFIG, clientId);
         settings.putAll(standard);
-        settings.putAll(config.producerSettings());
-        settings.putAll(overrides(owner, PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER));
+        settings.putAll(config.producerSettings(
+                overrides(owner, PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER)));
         return settings;
     }
 
@@ -241,6 +264,15 @@ public final class Clients {
     }
 
     public Map<String, Object> sinkConsumerSettings(Owner owner) {
+        return consumerSettings(owner, Map.of());
+    }
+
+    /** Returns the settings for reading dead letters where the connector writes them. */
+    public Map<String, Object> deadLetterConsumerSettings(Owner owner) {
+        return consumerSettings(owner, targetConnection(owner));
+    }
+
+    private Map<String, Object> consumerSettings(Owner owner, Map<String, Object> connection) {
         Map<String, Object> settings = new HashMap<>();
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, sinkGroup(owner.task().connector(), owner.config()));
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
@@ -249,8 +281,7 @@ public final class Clients {
             // A killed source leaves records of an aborted transaction, and writes them again.
             settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         }
-        settings.putAll(config.consumerSettings());
-        settings.putAll(overrides(owner, CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER));
+        settings.putAll(config.consumerSettings(consumerOverrides(owner), connection));
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         if (!"consumer".equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)))) {
             // The consumer protocol refuses an instance whose predecessor has not left (UNRELEASED_INSTANCE_ID).
@@ -298,6 +329,14 @@ public final class Clients {
 
     public static String sinkGroup(String connector, Map<String, String> config) {
         return config.getOrDefault(CONSUMER_OVERRIDE + ConsumerConfig.GROUP_ID_CONFIG, "connect-" + connector);
+    }
+
+    private Map<String, Object> consumerOverrides(Owner owner) {
+        return overrides(owner, CONSUMER_OVERRIDE, ConsumerConfig.configDef(), ClientType.CONSUMER);
+    }
+
+    private Map<String, Object> adminOverrides(Owner owner) {
+        return overrides(owner, ADMIN_OVERRIDE, AdminClientConfig.configDef(), ClientType.ADMIN);
     }
 
     private Map<String, Object> overrides(Owner owner, String prefix, ConfigDef definition, ClientType client) {

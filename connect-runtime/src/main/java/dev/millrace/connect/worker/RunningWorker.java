@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
@@ -47,7 +48,7 @@ public final class RunningWorker implements AutoCloseable {
     private final Secrets secrets;
 
     private final Clients clients;
-    private final Admin admin;
+    private final Admins admins;
     private final String clusterId;
     private final WorkerStorage storage;
     private final OffsetCommitter committer;
@@ -59,6 +60,9 @@ public final class RunningWorker implements AutoCloseable {
     private final Reconciler reconciler;
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
+
+    /** The admin clients for the worker's own topics and for connectors. They are one, unless {@code admin.*} is set. */
+    private record Admins(Admin storage, Admin connectors) {}
 
     /** Forwards changes of the plan to the reconciler. The plan is read before the reconciler exists. */
     private static final class PlanWatch implements Runnable {
@@ -78,7 +82,7 @@ public final class RunningWorker implements AutoCloseable {
             Plugins registry,
             Secrets secrets,
             Clients clients,
-            Admin admin,
+            Admins admins,
             String clusterId,
             WorkerStorage storage,
             PlanWatch watch,
@@ -89,7 +93,8 @@ public final class RunningWorker implements AutoCloseable {
         this.secrets = secrets;
         var leases = new ConfigLeases(secrets::resolve, clock);
         this.clients = clients;
-        this.admin = admin;
+        this.admins = admins;
+        Admin admin = admins.connectors();
         this.clusterId = clusterId;
         this.storage = storage;
         this.committer = new OffsetCommitter(config.offsetFlushIntervalMs());
@@ -136,12 +141,15 @@ public final class RunningWorker implements AutoCloseable {
                     .newInstance(ConnectorClientConfigOverridePolicy.class);
             policy.configure(config.withPrefix(""));
             Clients clients = new Clients(config, policy);
-            Admin admin = open(opened, clients.admin());
+            Admin admin = open(opened, clients.storageAdmin());
+            var admins = new Admins(
+                    admin,
+                    clients.connectorsAdmin().map(own -> open(opened, own)).orElse(admin));
             String clusterId = clusterId(admin);
             PlanWatch watch = new PlanWatch();
             WorkerStorage storage = open(opened, StorageSetup.open(config, clients, admin, watch));
             RunningWorker worker =
-                    new RunningWorker(config, registry, secrets, clients, admin, clusterId, storage, watch, clock);
+                    new RunningWorker(config, registry, secrets, clients, admins, clusterId, storage, watch, clock);
             worker.publisher.start();
             worker.reconciler.start();
             return worker;
@@ -181,8 +189,14 @@ public final class RunningWorker implements AutoCloseable {
         return clients;
     }
 
+    /** Returns the admin client for the topics and groups of connectors. */
     public Admin admin() {
-        return admin;
+        return admins.connectors();
+    }
+
+    /** Returns the admin client for the worker's own topics. */
+    public Admin storageAdmin() {
+        return admins.storage();
     }
 
     public WorkerStorage storage() {
@@ -262,7 +276,7 @@ public final class RunningWorker implements AutoCloseable {
         publisher.close();
         group.close();
         storage.close();
-        admin.close(CLOSE);
+        Stream.of(admins.connectors(), admins.storage()).distinct().forEach(admin -> admin.close(CLOSE));
         metrics.close();
         secrets.close();
         try {

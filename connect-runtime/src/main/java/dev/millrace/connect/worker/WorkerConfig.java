@@ -1,14 +1,14 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.RestartPolicy;
-import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.connect.worker.group.GroupSettings;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -18,12 +18,11 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a worker, with the names and meanings of Kafka Connect's distributed worker. Differences: the group id,
  * the converters and the storage topics have the defaults of Kafka's example file; the default replication factor is 3 or
- * the number of brokers, whichever is less; an unknown key is an error. Immutable.
+ * the number of brokers, whichever is less; a misspelt key is an error. Immutable.
  */
 public final class WorkerConfig {
 
@@ -157,7 +156,7 @@ public final class WorkerConfig {
                     ConfigDef.Type.LIST,
                     "",
                     Importance.LOW,
-                    "Folders with connector plugins, separated by commas.")
+                    "Folders with further plugins, separated by commas. The bundled ones stay available.")
             .define(
                     PLUGIN_DISCOVERY,
                     ConfigDef.Type.STRING,
@@ -211,42 +210,7 @@ public final class WorkerConfig {
     private static final ConfigDef DEFINITION =
             RequestSettings.define(RestartPolicy.define(GroupSettings.define(new ConfigDef(OWN))));
 
-    /** Settings of Kafka Connect without effect here. They are accepted, so that its files can be used. */
-    private static final Set<String> UNUSED = Set.of(
-            "listeners",
-            "admin.listeners",
-            "rest.advertised.listener",
-            "access.control.allow.origin",
-            "access.control.allow.methods",
-            "response.http.headers.config",
-            "ssl.client.auth",
-            "worker.sync.timeout.ms",
-            "worker.unsync.backoff.ms",
-            "connect.protocol",
-            "scheduled.rebalance.max.delay.ms",
-            "inter.worker.key.ttl.ms",
-            "inter.worker.key.generation.algorithm",
-            "inter.worker.key.size",
-            "inter.worker.signature.algorithm",
-            "inter.worker.verification.algorithms",
-            "metrics.sample.window.ms",
-            "metrics.num.samples",
-            "metrics.recording.level",
-            "metric.reporters");
-
-    private static final List<String> PREFIXES = List.of(
-            "producer.",
-            "consumer.",
-            "admin.",
-            "key.converter.",
-            "value.converter.",
-            "header.converter.",
-            "config.providers.",
-            "config.storage.",
-            "offset.storage.",
-            "status.storage.",
-            "metrics.context.",
-            "connector.client.config.override.");
+    private static final WorkerKeys KEYS = new WorkerKeys(DEFINITION.names());
 
     /** Client settings that the worker sets for each client. */
     private static final Set<String> OWN_CLIENT_KEYS = Set.of(GROUP_ID, "client.id", "transactional.id");
@@ -254,6 +218,7 @@ public final class WorkerConfig {
     private final AbstractConfig parsed;
     private final GroupSettings group;
     private final RequestSettings requests;
+    private final ClientLayers layers = new ClientLayers();
 
     private WorkerConfig(AbstractConfig parsed) {
         this.parsed = parsed;
@@ -267,26 +232,7 @@ public final class WorkerConfig {
      * @throws ConfigException naming the setting that is unknown, missing or wrong, and the remedy
      */
     public static WorkerConfig of(Map<String, String> settings) {
-        Set<String> known = new TreeSet<>(DEFINITION.names());
-        known.addAll(UNUSED);
-        known.addAll(AdminClientConfig.configNames());
-        known.addAll(ConsumerConfig.configNames());
-        known.addAll(ProducerConfig.configNames());
-        // A REST extension reads its settings from the worker's, and does not define them.
-        boolean extended =
-                !settings.getOrDefault(RequestSettings.REST_EXTENSIONS, "").isBlank();
-        for (String key : settings.keySet()) {
-            if (!known.contains(key) && PREFIXES.stream().noneMatch(key::startsWith)) {
-                String problem = "Unknown worker setting \"" + key + "\""
-                        + NearestName.of(key, known)
-                                .map(near -> ": did you mean \"" + near + "\"?")
-                                .orElse(": remove it, or check its spelling.");
-                if (!extended) {
-                    throw new ConfigException(problem);
-                }
-                LoggerFactory.getLogger(WorkerConfig.class).warn("{} Only REST extensions receive it.", problem);
-            }
-        }
+        KEYS.check(settings);
         return withoutReferences(WorkerReferences.resolve(settings));
     }
 
@@ -422,32 +368,38 @@ public final class WorkerConfig {
         return parsed.originalsWithPrefix(prefix);
     }
 
-    /** Returns the worker's settings for producers, with those prefixed {@code producer.}. */
-    public Map<String, Object> producerSettings() {
-        return clientSettings(ProducerConfig.configNames(), "producer.");
+    /** Returns the settings of a connector's producer: the worker's own, those prefixed {@code producer.}, then the overrides. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public final Map<String, Object> producerSettings(Map<String, ?>... overrides) {
+        return clientSettings(ProducerConfig.configNames(), "producer.", overrides);
     }
 
-    /** Returns the worker's settings for consumers, with those prefixed {@code consumer.}. */
-    public Map<String, Object> consumerSettings() {
-        return clientSettings(ConsumerConfig.configNames(), "consumer.");
+    /** Returns the settings of a connector's consumer: the worker's own, those prefixed {@code consumer.}, then the overrides. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public final Map<String, Object> consumerSettings(Map<String, ?>... overrides) {
+        return clientSettings(ConsumerConfig.configNames(), "consumer.", overrides);
     }
 
-    /** Returns the worker's settings for admin clients, with those prefixed {@code admin.}. */
-    public Map<String, Object> adminSettings() {
-        return clientSettings(AdminClientConfig.configNames(), "admin.");
+    /** Returns the settings of a connector's admin client: the worker's own, those prefixed {@code admin.}, then the overrides. */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public final Map<String, Object> adminSettings(Map<String, ?>... overrides) {
+        return clientSettings(AdminClientConfig.configNames(), "admin.", overrides);
     }
 
-    private Map<String, Object> clientSettings(Set<String> names, String prefix) {
-        Map<String, Object> settings = storageClientSettings(names);
-        settings.putAll(parsed.originalsWithPrefix(prefix));
-        return settings;
+    private Map<String, Object> clientSettings(Set<String> names, String prefix, Map<String, ?>[] overrides) {
+        List<Map<String, ?>> all = new ArrayList<>(List.of(storageClientSettings(names), withPrefix(prefix)));
+        all.addAll(Arrays.asList(overrides));
+        return layers.merge(all);
     }
 
     /** Returns the settings for the worker's own clients, without those for connectors' clients. */
     public Map<String, Object> storageClientSettings(Set<String> names) {
         Map<String, Object> settings = new HashMap<>();
         parsed.originals().forEach((key, value) -> {
-            if (names.contains(key) && !OWN_CLIENT_KEYS.contains(key)) {
+            if (names.contains(key) ? !OWN_CLIENT_KEYS.contains(key) : KEYS.isForPlugins(key)) {
                 settings.put(key, value);
             }
         });

@@ -23,7 +23,7 @@ class SinkGroupTest {
                     new AllConnectorClientConfigOverridePolicy());
             var owner = new Clients.Owner(
                     new TaskId("rows", 0), ConnectorType.SINK, MemorySinkConnector.class, Map.of("topics", "rows"));
-            Admin admin = clients.admin();
+            Admin admin = clients.storageAdmin();
             try (var group = new SinkGroup(clients, admin, owner)) {
                 assertThatThrownBy(group::lag).hasMessageEndingWith("connect-rows: no answer for 1 s");
             } finally {

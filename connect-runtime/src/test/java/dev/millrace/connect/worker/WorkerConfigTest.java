@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,36 @@ class WorkerConfigTest {
         settings.put(key, key.equals("security.protocol") ? "PLAINTEXT" : "1");
 
         assertThat(WorkerConfig.of(settings)).isNotNull();
+    }
+
+    @Test
+    void of_plugins_reach_the_clients_but_those_of_the_internal_converters_do_not() {
+        settings.put("oauth.token.endpoint.uri", "a");
+        settings.put("oauth.client.id", "b");
+        settings.put("internal.key.converter.schemas.enable", "false");
+        WorkerConfig config = WorkerConfig.of(settings);
+
+        assertThat(config.storageClientSettings(AdminClientConfig.configNames()))
+                .containsOnlyKeys("bootstrap.servers", "oauth.token.endpoint.uri", "oauth.client.id");
+        assertThat(config.producerSettings()).containsEntry("oauth.client.id", "b");
+    }
+
+    @Test
+    void that_begin_like_known_ones_are_for_plugins_only_if_one_is_named() {
+        settings.put("sasl.vault.secret.path", "a");
+        assertThatThrownBy(() -> WorkerConfig.of(settings)).hasMessageContaining("sasl.vault.secret.path");
+
+        settings.put("sasl.login.callback.handler.class", "example.Vault");
+        assertThat(WorkerConfig.of(settings).consumerSettings()).containsKey("sasl.vault.secret.path");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ofset.flush.interval.ms", "secruity.protocol", "sasl.jaas.conf", "groupid"})
+    void that_are_misspelt_are_refused_also_beside_a_plugin(String key) {
+        settings.put("sasl.login.callback.handler.class", "example.Vault");
+        settings.put(key, "1");
+
+        assertThatThrownBy(() -> WorkerConfig.of(settings)).hasMessageContainingAll(key, "did you mean");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class SettingsPage {
                 ## Connect worker
 
                 The names are Kafka Connect's, with `connect.` in front in a server's file. `connect.producer.`, `connect.consumer.` and
-                `connect.admin.` go before settings of the Kafka clients that connectors use.
+                `connect.admin.` go before settings of the [Kafka clients](connect/workers.md#clients-and-credentials) that connectors use.
 
                 """);
         definitions(WorkerConfig.definition(), ServerConfig.CONNECT_PREFIX);

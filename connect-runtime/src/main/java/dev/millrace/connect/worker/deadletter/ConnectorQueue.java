@@ -139,8 +139,7 @@ final class ConnectorQueue implements AutoCloseable {
 
     private void scan(
             TopicDescription topic, boolean committedOnly, Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
-        Map<String, Object> consumer =
-                worker.clients().towardsTarget(worker.clients().sinkConsumerSettings(owner), owner);
+        Map<String, Object> consumer = worker.clients().deadLetterConsumerSettings(owner);
         if (committedOnly) {
             consumer.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         }

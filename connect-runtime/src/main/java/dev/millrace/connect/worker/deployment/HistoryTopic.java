@@ -54,7 +54,7 @@ final class HistoryTopic {
     void ensure() {
         if (!ensured) {
             WorkerConfig.StorageTopic configs = worker.settings().configTopic();
-            new StorageTopics(worker.worker().admin())
+            new StorageTopics(worker.worker().storageAdmin())
                     .ensure(List.of(
                             new StorageTopics.Wanted(name, 1, configs.replicationFactor(), configs.settings())));
             ensured = true;

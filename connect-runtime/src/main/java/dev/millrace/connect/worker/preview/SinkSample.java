@@ -6,7 +6,6 @@ import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,8 +24,8 @@ final class SinkSample {
 
     static List<ConsumerRecord<byte[], byte[]>> take(
             WorkerConfig worker, Map<String, String> config, int count, Duration timeout) {
-        Map<String, Object> settings = new HashMap<>(worker.consumerSettings());
-        settings.putAll(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
+        Map<String, Object> settings =
+                worker.consumerSettings(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
         settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (var reader = RecordClients.reader(settings)) {
