@@ -19,6 +19,7 @@
     <module>datagen</module>
     <module>elasticsearch</module>
     <module>jdbc</module>
+    <module>round-trip</module>
     <module>social</module>
     <module>transforms</module>
     <module>values</module>

@@ -13,10 +13,6 @@
   <artifactId>millrace-connector-elasticsearch</artifactId>
   <name>Millrace :: connectors :: elasticsearch</name>
 
-  <properties>
-    <elasticsearch.version>8.19.21</elasticsearch.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
@@ -74,6 +70,22 @@
 
   <build>
     <plugins>
+      <!-- The tests' node is used by connectors/round-trip, too. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-servers</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -8,13 +8,13 @@ import java.io.IOException;
  * A real node that all tests of a run share, each with indexes of its own: the one at the system property {@code
  * millrace.elasticsearch}, else one that is started in a process of its own, and ends with this one.
  */
-final class RealElasticsearch {
+public final class RealElasticsearch {
 
     private static final String URL = System.getProperty("millrace.elasticsearch", "");
 
     private RealElasticsearch() {}
 
-    static String url() {
+    public static String url() {
         return URL.isEmpty() ? Started.NODE.url() : URL;
     }
 

@@ -1,0 +1,181 @@
+package dev.millrace.connector.roundtrip;
+
+import static dev.millrace.connector.roundtrip.Database.COLUMN;
+
+import dev.millrace.connect.json.ExactJsonConverter;
+import dev.millrace.connector.jdbc.JdbcSinkConnector;
+import dev.millrace.connector.jdbc.JdbcSourceConnector;
+import dev.millrace.connector.roundtrip.Outcome.Result;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.sink.SinkConnector;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.Converter;
+
+/** Takes values from a table over a {@link Way} into a new table with the same column type, and compares the two. */
+final class Trip {
+
+    /**
+     * The end of a trip.
+     *
+     * @param field the schema in which the source has sent the first value
+     * @param stored the column type or mapping in which the way has stored the first value
+     */
+    record Report(Map<Sample, Outcome> outcomes, Schema field, String stored) {}
+
+    private static final AtomicInteger TRIPS = new AtomicInteger();
+
+    private final String name = "trip" + TRIPS.incrementAndGet();
+    private final Database home;
+    private final ColumnType type;
+    private final Map<String, String> sourceSettings;
+    private final List<Sample> samples;
+    private final Map<Integer, Outcome> refusals = new TreeMap<>();
+    private Schema field;
+    private String stored;
+
+    private Trip(Database home, ColumnType type, Map<String, String> sourceSettings, List<Sample> samples) {
+        this.home = home;
+        this.type = type;
+        this.sourceSettings = sourceSettings;
+        this.samples = samples;
+    }
+
+    /** Makes the trip. When a task fails, the values travel again in halves, until each failure has its value. */
+    static Report make(Database home, ColumnType type, Map<String, String> settings, List<Sample> samples, Way way)
+            throws Exception {
+        Trip trip = new Trip(home, type, settings, samples);
+        try {
+            return new Report(trip.over(way), trip.field, trip.stored);
+        } catch (KafkaException failure) {
+            if (samples.size() == 1) {
+                return new Report(Map.of(samples.get(0), Outcome.refusal(failure)), trip.field, trip.stored);
+            }
+            int half = samples.size() / 2;
+            Report first = make(home, type, settings, samples.subList(0, half), way);
+            Report second = make(home, type, settings, samples.subList(half, samples.size()), way);
+            Map<Sample, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Sample::id));
+            outcomes.putAll(first.outcomes());
+            outcomes.putAll(second.outcomes());
+            return new Report(outcomes, first.field(), first.stored());
+        }
+    }
+
+    /** Returns the name for this trip's topic, table, folder or index. */
+    String name() {
+        return name;
+    }
+
+    /** Returns the number of values that have not been refused. */
+    int travelling() {
+        return samples.size() - refusals.size();
+    }
+
+    void storedAs(String type) {
+        stored = type;
+    }
+
+    List<SourceRecord> readTable(Database database, String table) {
+        Map<String, String> settings = new HashMap<>(sourceSettings);
+        settings.putAll(Map.of("name", name, "connection.url", database.url(), "table.whitelist", table));
+        settings.putAll(Map.of("mode", "bulk", "poll.interval.ms", "-1"));
+        return Tasks.read(new JdbcSourceConnector(), settings, travelling());
+    }
+
+    void writeTable(Database database, String table, List<SourceRecord> records, Format format) {
+        write(
+                new JdbcSinkConnector(),
+                Map.of(
+                        "name",
+                        table,
+                        "connection.url",
+                        database.url(),
+                        "table.name.format",
+                        table,
+                        "auto.create",
+                        "true"),
+                records,
+                format);
+    }
+
+    /** Passes records through the converter into a sink, and notes those that either refuses. */
+    void write(SinkConnector sink, Map<String, String> settings, List<SourceRecord> records, Format format) {
+        Converter converter = new ExactJsonConverter();
+        converter.configure(format.converterSettings(), false);
+        List<Integer> ids = new ArrayList<>();
+        List<SinkRecord> converted = new ArrayList<>();
+        for (SourceRecord record : records) {
+            int id = Integer.parseInt(((Struct) record.value()).get("id").toString());
+            try {
+                SchemaAndValue value = converter.toConnectData(
+                        name, converter.fromConnectData(name, record.valueSchema(), record.value()));
+                converted.add(new SinkRecord(
+                        name, 0, null, null, value.schema(), value.value(), ids.size(), 0L, TimestampType.CREATE_TIME));
+                ids.add(id);
+            } catch (DataException e) {
+                refusals.put(id, Outcome.refusal(e));
+            }
+        }
+        if (!converted.isEmpty()) {
+            Map<String, String> all = new HashMap<>(Map.of("name", name, "topics", name));
+            all.putAll(settings);
+            Tasks.write(
+                    sink,
+                    all,
+                    converted,
+                    (record, cause) -> refusals.put(ids.get((int) record.kafkaOffset()), Outcome.refusal(cause)));
+        }
+    }
+
+    private Map<Sample, Outcome> over(Way way) throws Exception {
+        String origin = name + "_origin";
+        String end = name + "_end";
+        try (Warnings warnings = new Warnings()) {
+            home.create(origin, type);
+            home.create(end, type);
+            home.insert(origin, samples);
+            List<SourceRecord> records = readTable(home, origin);
+            field = records.get(0).valueSchema().field(COLUMN).schema();
+            writeTable(home, end, way.thereAndBack(this, records), way.format());
+            return compare(home.read(origin, type.kind()), home.read(end, type.kind()), warnings.naming(COLUMN));
+        } finally {
+            home.drop(origin);
+            home.drop(end);
+        }
+    }
+
+    private Map<Sample, Outcome> compare(Map<Integer, Object> sent, Map<Integer, Object> arrived, String warning) {
+        Map<Sample, Outcome> outcomes = new TreeMap<>(Comparator.comparingInt(Sample::id));
+        for (Sample sample : samples) {
+            int id = sample.id();
+            String change = "%.80s became %.80s".formatted(sent.get(id), arrived.get(id));
+            Outcome outcome;
+            if (!arrived.containsKey(id)) {
+                outcome = refusals.getOrDefault(id, new Outcome(Result.WRONG, "lost"));
+            } else if (refusals.containsKey(id)) {
+                outcome = new Outcome(Result.WRONG, "both refused and written");
+            } else if (Objects.equals(sent.get(id), arrived.get(id))) {
+                outcome = new Outcome(Result.EQUAL, "");
+            } else {
+                outcome = warning == null
+                        ? new Outcome(Result.WRONG, change)
+                        : new Outcome(Result.WARNED, change + ": " + warning);
+            }
+            outcomes.put(sample, outcome);
+        }
+        return outcomes;
+    }
+}
