@@ -288,10 +288,10 @@ final class LogDirMove {
             return;
         }
         PartitionLog old = partition.replaceLog(moved);
+        environment.onSwapped(this); // First, so that other threads find an ended move's partition in its target.
         ended = true;
         busy = true;
         environment.scheduler().leave(this);
-        environment.onSwapped(this);
         LOG.info(
                 "partition moved partition={} from={} to={} logEndOffset={}",
                 partition.id().topicPartition(),

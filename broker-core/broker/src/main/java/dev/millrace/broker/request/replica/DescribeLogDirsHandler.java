@@ -53,13 +53,14 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest,
         context.partitions().logDirs().forEach(dir -> byDir.put(dir, new HashMap<>()));
         for (Partition partition : context.partitions().all()) {
             TopicIdPartition id = partition.id();
+            // In this order, a move that ends meanwhile is not reported as ended in its source directory.
+            LogDirMoves.Description future = context.partitions().moves().describe(id);
             String dir = context.partitions().logDirOf(id);
             if (dir == null || !isWanted(id, wanted)) {
                 continue;
             }
             add(byDir, dir, id, new DescribeLogDirsPartition().setPartitionSize(partition.sizeInBytes()));
-            LogDirMoves.Description future = context.partitions().moves().describe(id);
-            if (future != null) {
+            if (future != null && !future.logDir().equals(dir)) {
                 DescribeLogDirsPartition described = new DescribeLogDirsPartition()
                         .setPartitionSize(future.sizeInBytes())
                         .setOffsetLag(future.offsetLag())
