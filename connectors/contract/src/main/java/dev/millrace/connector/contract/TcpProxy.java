@@ -28,13 +28,14 @@ public final class TcpProxy implements Connection, AutoCloseable {
     private final InetSocketAddress server;
     private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Thread acceptor;
     private State state = State.OPEN;
 
     /** @param serverPort the port of a server on the loopback address */
     public TcpProxy(int serverPort) throws IOException {
         server = new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort);
         listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        start("accept", this::accept);
+        acceptor = start("accept", this::accept);
     }
 
     /** Returns the port on the loopback address to connect to. */
@@ -63,6 +64,11 @@ public final class TcpProxy implements Connection, AutoCloseable {
         change(State.CLOSED);
         listener.close();
         closeSockets();
+        try {
+            acceptor.join(); // The port takes connections until this thread has left its accept.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private synchronized void change(State next) {
@@ -70,8 +76,14 @@ public final class TcpProxy implements Connection, AutoCloseable {
         notifyAll();
     }
 
-    private synchronized boolean is(State expected) {
-        return state == expected;
+    /** Registers a connection's sockets if the proxy is open. One step, so that no connection escapes a cut. */
+    private synchronized boolean admit(Socket client, Socket target) throws InterruptedException {
+        awaitNotHanging();
+        if (state == State.OPEN) {
+            sockets.add(client);
+            sockets.add(target);
+        }
+        return state == State.OPEN;
     }
 
     private synchronized void awaitNotHanging() throws InterruptedException {
@@ -83,19 +95,17 @@ public final class TcpProxy implements Connection, AutoCloseable {
     private void accept() throws IOException, InterruptedException {
         while (!listener.isClosed()) {
             Socket client = listener.accept();
-            awaitNotHanging();
-            if (is(State.OPEN)) {
-                connect(client);
+            Socket target = new Socket();
+            if (admit(client, target)) {
+                connect(client, target);
             } else {
                 client.close();
+                target.close();
             }
         }
     }
 
-    private void connect(Socket client) throws IOException {
-        Socket target = new Socket();
-        sockets.add(client);
-        sockets.add(target);
+    private void connect(Socket client, Socket target) {
         try {
             target.connect(server);
         } catch (IOException e) {
@@ -139,7 +149,7 @@ public final class TcpProxy implements Connection, AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    private static void start(String name, Loop loop) {
+    private static Thread start(String name, Loop loop) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -152,5 +162,6 @@ public final class TcpProxy implements Connection, AutoCloseable {
                 "contract-proxy-" + name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 }
