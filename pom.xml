@@ -85,6 +85,13 @@
     <excludedGroups>long,chaos,bench</excludedGroups>
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.argLine>
     <test.forks>1</test.forks>
+    <junit.parameters>
+      junit.jupiter.displayname.generator.default = org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores
+      junit.jupiter.execution.timeout.default = 5 m
+      jqwik.database = target/jqwik-database
+    </junit.parameters>
+    <!-- Compiled into the tests of every module. A module of its own could not be a dependency of its parent. -->
+    <testing.directory>${maven.multiModuleProjectDirectory}/src/testing</testing.directory>
     <spotless.goal>apply</spotless.goal>
   </properties>
 
@@ -418,6 +425,16 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -463,6 +480,11 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
+            <!-- Failsafe does not read this property by itself. -->
+            <skipTests>${skipTests}</skipTests>
+            <properties>
+              <configurationParameters>${junit.parameters}</configurationParameters>
+            </properties>
           </configuration>
         </plugin>
       </plugins>
@@ -494,7 +516,21 @@
                 <source>src/conformance/java</source>
                 <source>src/chaos/java</source>
                 <source>src/bench/java</source>
+                <source>${testing.directory}/java</source>
               </sources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>testing-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>${testing.directory}/resources</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>
@@ -515,11 +551,7 @@
           </excludes>
           <trimStackTrace>true</trimStackTrace>
           <properties>
-            <configurationParameters>
-              junit.jupiter.displayname.generator.default = org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores
-              junit.jupiter.execution.timeout.default = 5 m
-              jqwik.database = target/jqwik-database
-            </configurationParameters>
+            <configurationParameters>${junit.parameters}</configurationParameters>
           </properties>
         </configuration>
       </plugin>
@@ -535,7 +567,18 @@
         <excludedGroups>chaos,bench</excludedGroups>
       </properties>
     </profile>
-    <!-- -Dquick leaves out formatting, Error Prone and the enforcer: for building a run, not for landing a change. -->
+    <!-- A test that -Dtest names runs also if it is tagged "long". -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>chaos,bench</excludedGroups>
+      </properties>
+    </profile>
     <!-- What tests print goes to target/*-reports/*-output.txt; runs that choose their tags print as they go. -->
     <profile>
       <id>silent-tests</id>
@@ -549,6 +592,7 @@
         <test.forks>2</test.forks>
       </properties>
     </profile>
+    <!-- -Dquick leaves out formatting, Error Prone and the enforcer: for building a run, not for landing a change. -->
     <profile>
       <id>checked</id>
       <activation>

@@ -95,11 +95,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- The simulated cluster rewrites classes with its copy of ASM. -->
     <dependency>
       <groupId>net.bytebuddy</groupId>
