@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /**
@@ -91,7 +92,8 @@ class LogCleaningCrashTest {
         return log;
     }
 
-    @Property(tries = 600, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 1500, shrinking = ShrinkingMode.OFF)
+    @Tag("long")
     void shows_the_last_committed_value_of_every_key(@ForAll long seed) throws IOException {
         compacted = begin(seed);
         for (int step = 0; step < STEPS; step++) {
@@ -110,6 +112,11 @@ class LogCleaningCrashTest {
         visible.headMap(cleanedTo).values().removeIf(History::isTombstone);
         assertThat(visible).isEqualTo(history.cleaned(cleanedTo));
         check();
+    }
+
+    @Property(tries = 100, seed = "1", shrinking = ShrinkingMode.OFF)
+    void shows_the_last_committed_value_of_every_key_for_a_fixed_seed(@ForAll long seed) throws IOException {
+        shows_the_last_committed_value_of_every_key(seed);
     }
 
     private void perform() throws IOException {
@@ -245,6 +252,7 @@ class LogCleaningCrashTest {
 
     /** Crashes at each operation of a cleaning in turn, with and without a power failure. */
     @Property(tries = 12, shrinking = ShrinkingMode.OFF)
+    @Tag("long")
     void is_correct_after_a_crash_at_any_point_of_a_cleaning(@ForAll long seed, @ForAll @IntRange(max = 1) int power)
             throws IOException {
         compacted = begin(seed);

@@ -24,6 +24,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -157,6 +159,7 @@ class PartitionLogCorruptionTest {
     }
 
     @Property(tries = 3000)
+    @Tag("long")
     void reads_return_no_corrupt_batch_and_skip_no_valid_one(@ForAll long seed, @ForAll boolean closed)
             throws IOException {
         Random random = new Random(seed);
@@ -194,6 +197,12 @@ class PartitionLogCorruptionTest {
         log = open();
         assertThat(LogContents.records(log, last)).containsExactly(last + "=after");
         log.close();
+    }
+
+    @Property(tries = 300, seed = "1", shrinking = ShrinkingMode.OFF)
+    void reads_return_no_corrupt_batch_and_skip_no_valid_one_for_a_fixed_seed(@ForAll long seed, @ForAll boolean closed)
+            throws IOException {
+        reads_return_no_corrupt_batch_and_skip_no_valid_one(seed, closed);
     }
 
     private static void assertStatesRemedy(IOException e, String damaged) {

@@ -19,6 +19,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * Compares a log with a list during random operations on a disk that loses and tears writes and runs full. Appended
@@ -114,6 +115,7 @@ class PartitionLogCrashTest {
     private int serial;
 
     @Property(shrinking = ShrinkingMode.BOUNDED)
+    @Tag("long")
     void behaves_like_a_list(@ForAll long seed, @ForAll("steps") List<Step> steps) throws IOException {
         disk = new SimulatedDisk(seed);
         serial = 1000;
@@ -126,6 +128,11 @@ class PartitionLogCrashTest {
         log.close();
         log = open();
         checkAll();
+    }
+
+    @Property(tries = 500, seed = "1", shrinking = ShrinkingMode.OFF)
+    void behaves_like_a_list_for_a_fixed_seed(@ForAll long seed, @ForAll("steps") List<Step> steps) throws IOException {
+        behaves_like_a_list(seed, steps);
     }
 
     /** Kills the process after a truncation but before the directory sync, and then fails the power. */
