@@ -21,11 +21,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamsApplicationTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static TestCluster cluster;
 
     private final String id = "app-" + UUID.randomUUID().toString().substring(0, 8);
@@ -56,26 +56,30 @@ class StreamsApplicationTest {
     }
 
     private static void awaitDrained(StreamsApplication application) {
-        Awaitility.await().atMost(PATIENCE).until(application::drained);
+        Awaitility.await().until(application::drained);
     }
 
-    /** All records together take longer than {@code max.poll.interval.ms}, each one less. */
+    /** A thread that stops polling until all records are done would lose its tasks after {@code max.poll.interval.ms}. */
     @Nested
+    @Tag("long")
     class with_slow_records {
 
         private static final int RECORDS = 200;
         private static final int RECORD_MS = 10;
 
         private final AtomicInteger calls = new AtomicInteger();
+        private final AtomicInteger callsSincePoll = new AtomicInteger();
+        private final AtomicInteger callsBetweenPollsMax = new AtomicInteger();
         private final CountDownLatch never = new CountDownLatch(1);
 
         with_slow_records() {
-            settings.put("consumer.max.poll.interval.ms", "1000");
+
             settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "500");
         }
 
         private void callSlowService(Object key, Object value) {
             calls.incrementAndGet();
+            callsBetweenPollsMax.accumulateAndGet(callsSincePoll.incrementAndGet(), Math::max);
             try {
                 assertThat(never.await(RECORD_MS, TimeUnit.MILLISECONDS)).isFalse();
             } catch (InterruptedException e) {
@@ -83,16 +87,24 @@ class StreamsApplicationTest {
             }
         }
 
+        private void assertProcessesEachOnceAndKeepsPolling() {
+            try (StreamsApplication application =
+                    ObservedPolls.application(builder.build(settings), settings, () -> callsSincePoll.set(0))) {
+                application.start();
+                awaitDrained(application);
+            }
+
+            assertThat(calls).hasValue(RECORDS);
+            // A second's worth of calls. A slow machine makes fewer between two polls.
+            assertThat(callsBetweenPollsMax).hasValueLessThan(1_000 / RECORD_MS);
+        }
+
         @Test
         void processes_each_of_them_once() {
             String in = cluster.newTopic("in", 1);
             cluster.produce(in, Event.some(RECORDS, 1));
             builder.stream(in).foreach(this::callSlowService);
-            try (StreamsApplication application = application()) {
-                application.start();
-                awaitDrained(application);
-            }
-            assertThat(calls).hasValue(RECORDS);
+            assertProcessesEachOnceAndKeepsPolling();
         }
 
         @Test
@@ -100,11 +112,7 @@ class StreamsApplicationTest {
             String in = cluster.newTopic("in", 1);
             cluster.produce(in, Event.some(RECORDS, 2));
             builder.stream(in).groupByKey().count().toStream().foreach(this::callSlowService);
-            try (StreamsApplication application = application()) {
-                application.start();
-                awaitDrained(application);
-            }
-            assertThat(calls).hasValue(RECORDS);
+            assertProcessesEachOnceAndKeepsPolling();
         }
     }
 
@@ -125,7 +133,7 @@ class StreamsApplicationTest {
                 awaitDrained(application);
                 String topic = id + "-by-value-repartition";
                 assertThat(cluster.ends(topic).values()).anyMatch(end -> end > 0);
-                Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.beginnings(topic))
+                Awaitility.await().untilAsserted(() -> assertThat(cluster.beginnings(topic))
                         .isEqualTo(cluster.ends(topic)));
             }
         }

@@ -19,11 +19,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers the data that survives a restart, and the errors that keep a broker from starting. */
-@Timeout(60)
 class BrokerRestartTest {
 
     @TempDir

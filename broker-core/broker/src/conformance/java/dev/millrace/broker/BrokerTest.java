@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
@@ -24,13 +25,11 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the Java clients against one broker over real sockets. */
-@Timeout(60)
 class BrokerTest {
 
     @TempDir
@@ -156,10 +155,13 @@ class BrokerTest {
     void answers_a_waiting_fetch_when_a_record_arrives() throws Exception {
         broker.createTopic("awaited", 1);
         TopicPartition partition = new TopicPartition("awaited", 0);
-        try (Consumer<String, String> consumer = broker.consumer(Map.of("fetch.max.wait.ms", 30_000));
-                Producer<String, String> producer = broker.producer(Map.of("enable.idempotence", false))) {
+        int hourMs = 3_600_000;
+        Consumer<String, String> consumer =
+                broker.consumer(Map.of("fetch.max.wait.ms", hourMs, "request.timeout.ms", 2 * hourMs));
+        try (Producer<String, String> producer = broker.producer(Map.of("enable.idempotence", false))) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
+            assertThat(consumer.position(partition)).isZero();
             assertThat(consumer.poll(Duration.ofMillis(200))).isEmpty();
             producer.send(new ProducerRecord<>("awaited", "here")).get();
             List<String> values = new ArrayList<>();
@@ -167,6 +169,8 @@ class BrokerTest {
                 consumer.poll(Duration.ofSeconds(10)).forEach(record -> values.add(record.value()));
             }
             assertThat(values).containsExactly("here");
+        } finally {
+            consumer.close(CloseOptions.timeout(Duration.ZERO)); // Its next fetch waits, too.
         }
     }
 
@@ -178,7 +182,8 @@ class BrokerTest {
                 producer.send(new ProducerRecord<>("shared", i % 4, null, "value " + i));
             }
         }
-        Map<String, Object> config = Map.of("group.id", "sharers", "auto.offset.reset", "earliest");
+        Map<String, Object> config =
+                Map.of("group.id", "sharers", "auto.offset.reset", "earliest", "heartbeat.interval.ms", 100);
         Set<String> values = new HashSet<>();
         try (Consumer<String, String> first = broker.consumer(config);
                 Consumer<String, String> second = broker.consumer(config)) {

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -23,6 +25,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -43,11 +46,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the transactional Java clients against one broker over real sockets. */
-@Timeout(60)
 class BrokerTransactionsTest {
 
     @TempDir
@@ -218,6 +219,7 @@ class BrokerTransactionsTest {
                 if (i % 3 == 0) {
                     producer.abortTransaction();
                 } else {
+                    producer.flush(); // See accepts_consecutive_transactions.
                     producer.commitTransaction();
                 }
             }
@@ -236,6 +238,8 @@ class BrokerTransactionsTest {
 
     @Nested
     class Offsets {
+
+        private static final int RECORDS = 100;
 
         private final String group = "group";
 
@@ -273,7 +277,7 @@ class BrokerTransactionsTest {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(admin.listConsumerGroupOffsets(topic + group)
                     .partitionsToOffsetAndMetadata()
                     .get());
-            offsets.values().removeIf(java.util.Objects::isNull);
+            offsets.values().removeIf(Objects::isNull);
             return offsets;
         }
 
@@ -283,12 +287,12 @@ class BrokerTransactionsTest {
                     Map.of("bootstrap.servers", broker.bootstrapServers()),
                     new StringSerializer(),
                     new StringSerializer())) {
-                for (int i = 0; i < 100; i++) {
+                for (int i = 0; i < RECORDS; i++) {
                     source.send(new ProducerRecord<>(topic, 0, null, "" + i));
                 }
             }
             List<String> expected = new ArrayList<>();
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < RECORDS; i++) {
                 expected.add("" + i);
             }
             // Every other attempt is lost after it was sent; the next producer starts at the committed offset.
@@ -307,7 +311,11 @@ class BrokerTransactionsTest {
             TopicPartition from = new TopicPartition(topic, 0);
             consumer.assign(List.of(from));
             producer.beginTransaction();
-            for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofSeconds(1))) {
+            ConsumerRecords<String, String> records = ConsumerRecords.empty();
+            while (records.isEmpty() && consumer.position(from) < RECORDS) {
+                records = consumer.poll(Duration.ofMillis(200));
+            }
+            for (ConsumerRecord<String, String> record : records) {
                 producer.send(new ProducerRecord<>(topic, 1, null, record.value()));
             }
             producer.sendOffsetsToTransaction(
@@ -361,10 +369,17 @@ class BrokerTransactionsTest {
 
         @Test
         void aborts_a_transaction_after_its_timeout() throws Exception {
-            Producer<String, String> slow = producer(Map.of("transaction.timeout.ms", 300));
-            slow.initTransactions();
-            slow.beginTransaction();
-            send(slow, "lost");
+            // The timeout may end a transaction before its record is written: then the next producer tries.
+            Producer<String, String> slow = await().ignoreException(ExecutionException.class)
+                    .until(
+                            () -> {
+                                Producer<String, String> producer = producer(Map.of("transaction.timeout.ms", 300));
+                                producer.initTransactions();
+                                producer.beginTransaction();
+                                send(producer, "lost");
+                                return producer;
+                            },
+                            Objects::nonNull);
             await().untilAsserted(() -> assertThat(describe().state()).isEqualTo(TransactionState.COMPLETE_ABORT));
 
             // Not ProducerFencedException: under transaction.version 2 the retry of the producer's own abort would get

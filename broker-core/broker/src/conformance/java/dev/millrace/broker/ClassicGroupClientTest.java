@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -46,11 +47,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs groups of Java consumers with the classic protocol against one broker over real sockets. */
-@Timeout(120)
 class ClassicGroupClientTest {
 
     private static final int PARTITIONS = 6;
@@ -68,7 +67,7 @@ class ClassicGroupClientTest {
 
     @BeforeAll
     static void start() {
-        broker = broker(0);
+        broker = broker(FreePorts.next());
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 
@@ -162,8 +161,7 @@ class ClassicGroupClientTest {
 
     @Test
     void reassigns_the_partitions_of_a_member_that_times_out() {
-        PolledConsumer silent =
-                member(Map.of(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, 1_000, "heartbeat.interval.ms", 999));
+        PolledConsumer silent = member(Map.of(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, 1_000));
         try (PolledConsumer a = member(Map.of("max.poll.interval.ms", 300_000))) {
             untilShared(PARTITIONS, a, silent);
             silent.consumer.close(
@@ -440,7 +438,7 @@ class ClassicGroupClientTest {
             Set<String> first = produce("first", 50);
             // Otherwise a client that finds no broker drops the topic's metadata, and rebalances when it learns of it
             // again.
-            Map<String, Object> steady = Map.of("metadata.recovery.strategy", "none", "session.timeout.ms", 10_000);
+            Map<String, Object> steady = Map.of("metadata.recovery.strategy", "none");
             try (PolledConsumer a = member(steady);
                     PolledConsumer b = member(steady)) {
                 untilShared(PARTITIONS, a, b);

@@ -3,8 +3,8 @@ package dev.millrace.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.Patience;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,16 +30,15 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.Metric;
 import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.MetricsData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers the metrics that plugins in metric.reporters receive from Kafka's own clients over real sockets (KIP-714). */
-@Timeout(60)
+@Tag("long")
 class ClientTelemetryTest {
 
     private static final String PRODUCER = "org.apache.kafka.producer.";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** Static, because the broker creates the plugins and the test has no reference to them. */
     private static final List<Pushed> PUSHED = new CopyOnWriteArrayList<>();
@@ -178,12 +177,12 @@ class ClientTelemetryTest {
     @Test
     void delivers_decompressed_metrics_to_plugins_of_both_interfaces() throws Exception {
         try (KafkaProducer<String, String> producer = producer("watched")) {
-            await().atMost(PATIENCE).until(() -> wasPushed("exporter", PRODUCER) && wasPushed("receiver", PRODUCER));
+            await().until(() -> wasPushed("exporter", PRODUCER) && wasPushed("receiver", PRODUCER));
 
             assertThat(by("exporter")).allSatisfy(pushed -> {
                 assertThat(pushed.clientId()).isEqualTo("watched");
                 assertThat(pushed.intervalMs()).isEqualTo(100);
-                assertThat(pushed.client()).isEqualTo(producer.clientInstanceId(PATIENCE));
+                assertThat(pushed.client()).isEqualTo(producer.clientInstanceId(Patience.LIMIT));
                 assertThat(pushed.metrics()).allMatch(name -> name.startsWith(PRODUCER));
             });
         }
@@ -192,7 +191,7 @@ class ClientTelemetryTest {
     @Test
     void applies_a_changed_subscription() throws Exception {
         try (KafkaProducer<String, String> producer = producer("watched")) {
-            await().atMost(PATIENCE).until(() -> wasPushed("exporter", PRODUCER));
+            await().until(() -> wasPushed("exporter", PRODUCER));
             subscribe(
                     "by-software",
                     Map.of(
@@ -200,7 +199,7 @@ class ClientTelemetryTest {
                             "match", "client_software_name=nothing-of-the-kind"));
             subscribe("all", Map.of("metrics", "*", "match", "client_software_name=apache-kafka-java"));
 
-            await().atMost(PATIENCE).until(() -> PUSHED.stream()
+            await().until(() -> PUSHED.stream()
                     .flatMap(pushed -> pushed.metrics().stream())
                     .anyMatch(name -> !name.startsWith(PRODUCER)));
         }
@@ -210,7 +209,7 @@ class ClientTelemetryTest {
     void receives_nothing_from_clients_without_a_subscription() throws Exception {
         try (KafkaProducer<String, String> other = producer("other");
                 KafkaProducer<String, String> producer = producer("watched")) {
-            await().atMost(PATIENCE).until(() -> wasPushed("exporter", PRODUCER));
+            await().until(() -> wasPushed("exporter", PRODUCER));
 
             assertThat(PUSHED.stream().map(Pushed::clientId).collect(Collectors.toSet()))
                     .containsExactly("watched");

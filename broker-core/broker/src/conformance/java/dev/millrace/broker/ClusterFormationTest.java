@@ -28,12 +28,12 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ways in which nodes become a cluster. */
-@Timeout(180)
+@Tag("long")
 class ClusterFormationTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final Map<String, String> QUICK_STOP = Map.of("controlled.shutdown.enable", "false");

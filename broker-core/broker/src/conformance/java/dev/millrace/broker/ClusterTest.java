@@ -35,14 +35,14 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters and a fourth broker, with real clients. Each test leaves all of them running. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(180)
+@Tag("long")
 class ClusterTest {
     private static final List<String> VALUES =
             IntStream.range(0, 300).mapToObj(i -> i + "x".repeat(1000)).toList();
@@ -147,11 +147,12 @@ class ClusterTest {
 
         eventually(() -> assertThat(cluster.describe(partition).leader().id()).isEqualTo(3));
         assertThat(cluster.read(partition, 199)).isEqualTo(VALUES.subList(101, 300));
-        assertThat(admin.describeMetadataQuorum().quorumInfo().get().voters())
+        eventually(() -> assertThat(
+                        admin.describeMetadataQuorum().quorumInfo().get().voters())
                 .hasSize(3)
                 .anySatisfy(voter -> assertThat(cluster.directory(3).resolve("meta.properties"))
                         .content()
-                        .contains(voter.replicaDirectoryId().toString()));
+                        .contains(voter.replicaDirectoryId().toString())));
     }
 
     @Test

@@ -98,8 +98,7 @@ class CompactionComparisonTest {
         try (RunningBroker broker = RunningBroker.in(directory, EAGER)) {
             create(broker);
             fill(broker, timestampMs);
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> read(broker, "read_uncommitted").size() == left.length);
+            await().until(() -> read(broker, "read_uncommitted").size() == left.length);
 
             assertThat(read(broker, "read_uncommitted")).containsExactly(left);
             assertThat(read(broker, "read_committed")).containsExactly(left);

@@ -1,7 +1,9 @@
 package dev.millrace.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -57,7 +59,7 @@ class ConnectionLimitsTest {
         int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
         Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port, InetAddress.getByName(from), 0);
         sockets.add(socket);
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(Patience.LIMIT_MS);
         return socket;
     }
 
@@ -107,18 +109,12 @@ class ConnectionLimitsTest {
 
     @Test
     void delays_a_connection_until_another_one_of_its_listener_closes() throws IOException {
-        // The test's admin client may already have used a place.
-        Socket first = connect(1, "127.0.0.1");
-        assertThat(isServed(first)).isTrue();
-        Socket waiting;
-        do {
-            waiting = connect(1, "127.0.0.1");
-            assertThat(sockets).hasSizeLessThan(10);
-        } while (isServedAtOnce(waiting));
+        Socket first = connectUpToTheLimit().get(0);
+        Socket waiting = connectBeyondTheLimit();
         assertThat(isServed(connect(0, "127.0.0.1"))).isTrue();
 
         first.close();
-        waiting.setSoTimeout(20_000);
+
         assertThat(waiting.getInputStream().read()).isNotNegative();
     }
 
@@ -132,27 +128,35 @@ class ConnectionLimitsTest {
                         "listeners", "PLAINTEXT://127.0.0.1:0,CLIENTS://127.0.0.1:0",
                         "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CLIENTS:PLAINTEXT",
                         "max.connections", "4"));
-        List<Socket> clients = new ArrayList<>();
-        for (Socket client = connect(1, "127.0.0.1"); isServedAtOnce(client); client = connect(1, "127.0.0.1")) {
-            clients.add(client);
-            assertThat(clients).hasSizeLessThan(10);
-        }
+        List<Socket> clients = connectUpToTheLimit();
+        connectBeyondTheLimit();
         for (int i = 0; i < 4; i++) {
             assertThat(isServed(connect(0, "127.0.0.1"))).isTrue();
         }
         for (Socket client : clients) {
-            client.setSoTimeout(20_000);
+
             client.getInputStream().skip(Long.MAX_VALUE);
             assertThat(client.getInputStream().read()).isNegative();
         }
     }
 
-    private static boolean isServedAtOnce(Socket socket) throws IOException {
-        socket.setSoTimeout(1_000);
-        try {
-            return isServed(socket);
-        } catch (AssertionError waits) {
-            return false;
+    /** Takes the four places of the second listener. */
+    private List<Socket> connectUpToTheLimit() throws IOException {
+        List<Socket> served = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            Socket socket = connect(1, "127.0.0.1");
+            assertThat(isServed(socket)).isTrue();
+            served.add(socket);
         }
+        return served;
+    }
+
+    /** Returns a connection to the second listener whose request has no answer yet. */
+    private Socket connectBeyondTheLimit() throws IOException {
+        Socket waiting = connect(1, "127.0.0.1");
+        waiting.setSoTimeout(500);
+        assertThatThrownBy(() -> isServed(waiting)).hasMessage("neither served nor closed");
+        waiting.setSoTimeout(Patience.LIMIT_MS);
+        return waiting;
     }
 }

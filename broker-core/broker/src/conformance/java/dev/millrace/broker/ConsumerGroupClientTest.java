@@ -6,6 +6,7 @@ import static dev.millrace.broker.PolledConsumer.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,13 +51,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs groups of Java consumers with {@code group.protocol=consumer} against one broker over real sockets. */
-@Timeout(120)
+@Tag("long")
 class ConsumerGroupClientTest {
 
     private static final int PARTITIONS = 6;
@@ -74,7 +75,7 @@ class ConsumerGroupClientTest {
 
     @BeforeAll
     static void start() {
-        broker = broker(0);
+        broker = broker(FreePorts.next());
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 
@@ -86,9 +87,7 @@ class ConsumerGroupClientTest {
                 "group.initial.rebalance.delay.ms", "0",
                 "group.consumer.heartbeat.interval.ms", "100",
                 "group.consumer.min.heartbeat.interval.ms", "100",
-                "group.consumer.session.timeout.ms", "2000",
                 "group.consumer.min.session.timeout.ms", "1000",
-                "group.min.session.timeout.ms", "1000",
                 "group.consumer.assignment.interval.ms", "50")));
     }
 
@@ -325,15 +324,18 @@ class ConsumerGroupClientTest {
         assertThatThrownBy(this::described).hasCauseInstanceOf(GroupIdNotFoundException.class);
     }
 
-    @Test
-    void applies_group_settings() throws Exception {
+    private ConfigResource setSessionTimeout(int timeoutMs) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        admin.incrementalAlterConfigs(Map.of(
-                        resource,
-                        List.of(new AlterConfigOp(
-                                new ConfigEntry("consumer.session.timeout.ms", "3000"), AlterConfigOp.OpType.SET))))
+        ConfigEntry entry = new ConfigEntry("consumer.session.timeout.ms", Integer.toString(timeoutMs));
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
                 .all()
                 .get();
+        return resource;
+    }
+
+    @Test
+    void applies_group_settings() throws Exception {
+        ConfigResource resource = setSessionTimeout(3_000);
 
         ConfigEntry entry = admin.describeConfigs(List.of(resource))
                 .all()
@@ -401,7 +403,8 @@ class ConsumerGroupClientTest {
     }
 
     @Test
-    void removes_a_consumer_that_times_out() {
+    void removes_a_consumer_that_times_out() throws Exception {
+        setSessionTimeout(2_000);
         try (PolledConsumer a = member()) {
             PolledConsumer b = instance("b");
             untilShared(PARTITIONS, a, b);

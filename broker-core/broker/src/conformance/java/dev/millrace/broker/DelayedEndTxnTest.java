@@ -3,6 +3,7 @@ package dev.millrace.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,15 +26,15 @@ import org.apache.kafka.common.requests.EndTxnResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Covers KAFKA-17754 with the Java client: a delayed EndTxn arrives when its producer has already started another
  * transaction.
  */
-@Timeout(60)
+@Tag("long")
 class DelayedEndTxnTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
@@ -48,7 +49,7 @@ class DelayedEndTxnTest {
     @BeforeEach
     void start() throws Exception {
         proxy = new DelayingProxy();
-        int port = freePort();
+        int port = FreePorts.next();
         proxy.connectTo(port);
         broker = RunningBroker.in(
                 directory,
@@ -56,12 +57,6 @@ class DelayedEndTxnTest {
                         "listeners", "PLAINTEXT://127.0.0.1:" + port,
                         "advertised.listeners", "PLAINTEXT://127.0.0.1:" + proxy.port()));
         broker.createTopic(PARTITION.topic(), 1);
-    }
-
-    private static int freePort() throws IOException {
-        try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterEach

@@ -1,11 +1,15 @@
 package dev.millrace.broker;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.testing.Patience;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +61,7 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * Sends a fixed sequence of group requests to Millrace or Apache Kafka and records the responses. Omits values that
@@ -387,15 +392,16 @@ final class GroupComparisonClient implements AutoCloseable {
     private void findCoordinator() throws Exception {
         FindCoordinatorRequestData request =
                 new FindCoordinatorRequestData().setKeyType((byte) 0).setKey(group("any"));
-        for (int i = 0; i < 100; i++) {
+        polling("a coordinator").until(() -> {
             send(ApiKeys.FIND_COORDINATOR, (short) 3, request);
             ConsumerGroupHeartbeatResponseData answer = send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, V1, at("any", "a", 1));
-            if (answer.errorCode() == Errors.GROUP_ID_NOT_FOUND.code()) {
-                return;
-            }
-            Thread.onSpinWait();
-            admin.describeCluster().nodes().get();
-        }
+            return answer.errorCode() == Errors.GROUP_ID_NOT_FOUND.code();
+        });
+    }
+
+    /** Names the limit, because {@link #main} runs without JUnit. */
+    private static ConditionFactory polling(String what) {
+        return await(what).atMost(Patience.LIMIT).pollInterval(Duration.ofMillis(10));
     }
 
     private ConsumerGroupHeartbeatRequestData joining(String group, String memberId, String... topics) {
@@ -433,11 +439,8 @@ final class GroupComparisonClient implements AutoCloseable {
             ConsumerGroupHeartbeatRequestData request,
             Predicate<ConsumerGroupHeartbeatResponseData> condition)
             throws Exception {
-        ConsumerGroupHeartbeatResponseData answer = send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, V1, request);
-        for (int i = 0; i < 20_000 && !condition.test(answer); i++) {
-            admin.describeCluster().nodes().get();
-            answer = send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, V1, request);
-        }
+        ConsumerGroupHeartbeatResponseData answer =
+                polling(what).until(() -> send(ApiKeys.CONSUMER_GROUP_HEARTBEAT, V1, request), condition);
         say(what + " in the end: " + told(answer));
     }
 

@@ -7,14 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares Millrace's responses to group requests with those of Apache Kafka, which {@link GroupComparisonClient#main}
  * has recorded.
  */
-@Timeout(120)
 class GroupComparisonTest {
 
     @Test

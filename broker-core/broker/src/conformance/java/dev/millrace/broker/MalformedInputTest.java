@@ -2,6 +2,7 @@ package dev.millrace.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,12 +30,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends garbage and malformed requests to a test broker of its own, and checks that other clients are not affected. */
-@Timeout(60)
 class MalformedInputTest {
 
     @TempDir
@@ -59,7 +59,7 @@ class MalformedInputTest {
 
     private static Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), broker.port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(Patience.LIMIT_MS);
         return socket;
     }
 
@@ -167,6 +167,7 @@ class MalformedInputTest {
     }
 
     @Test
+    @Tag("long")
     void stops_reading_from_a_client_that_never_reads() throws Exception {
         broker.createTopic("unread", 1);
         try (Producer<String, String> producer = broker.producer(Map.of("enable.idempotence", false))) {

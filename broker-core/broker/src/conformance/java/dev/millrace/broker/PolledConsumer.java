@@ -37,8 +37,6 @@ final class PolledConsumer implements AutoCloseable, ConsumerRebalanceListener {
                 groupId,
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "earliest",
-                ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
-                2_000,
                 ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG,
                 100,
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
@@ -46,8 +44,8 @@ final class PolledConsumer implements AutoCloseable, ConsumerRebalanceListener {
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false));
         if ("consumer".equals(config.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG))) {
-            // In the new protocol the broker sets these (KIP-848).
-            all.remove(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG);
+            // In the new protocol the broker sets it (KIP-848).
+
             all.remove(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG);
         }
         all.putAll(config);
@@ -94,15 +92,12 @@ final class PolledConsumer implements AutoCloseable, ConsumerRebalanceListener {
 
     /** Polls all members until the condition holds. */
     static void until(Callable<Boolean> condition, PolledConsumer... members) {
-        await().atMost(Duration.ofSeconds(30))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> {
-                    for (PolledConsumer member : members) {
-                        member.poll();
-                    }
-                    return condition.call();
-                });
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).until(() -> {
+            for (PolledConsumer member : members) {
+                member.poll();
+            }
+            return condition.call();
+        });
     }
 
     /** Polls all members until every partition is assigned and all have equally many. */

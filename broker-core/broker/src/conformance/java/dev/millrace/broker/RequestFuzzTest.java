@@ -26,6 +26,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,9 +79,17 @@ class RequestFuzzTest {
     }
 
     @Test
+    void survives_the_requests_of_a_fixed_seed_without_failures_or_leaks() throws Exception {
+        fuzz(1);
+    }
+
+    @Test
+    @Tag("long")
     void survives_random_requests_without_failures_or_leaks() throws Exception {
-        long seed =
-                Long.getLong("millrace.fuzz.seed", ThreadLocalRandom.current().nextLong());
+        fuzz(Long.getLong("millrace.fuzz.seed", ThreadLocalRandom.current().nextLong()));
+    }
+
+    private void fuzz(long seed) throws Exception {
         System.out.println("seed " + seed);
         try (RunningBroker running = RunningBroker.in(directory)) {
             running.createTopic("fuzzed", 2);

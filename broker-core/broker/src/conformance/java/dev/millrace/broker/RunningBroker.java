@@ -16,11 +16,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class RunningBroker implements AutoCloseable {
 
     private final Broker broker;
-    private final Admin admin;
+
+    /** Created on demand, because its connections count against the limits that some tests set. */
+    private Admin admin;
 
     private RunningBroker(Broker broker) {
         this.broker = broker;
-        this.admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
     }
 
     static RunningBroker in(Path directory) {
@@ -50,12 +51,15 @@ final class RunningBroker implements AutoCloseable {
         return broker.clusterId();
     }
 
-    Admin admin() {
+    synchronized Admin admin() {
+        if (admin == null) {
+            admin = Admin.create(with(Map.of()));
+        }
         return admin;
     }
 
     void createTopic(String name, int partitions) throws InterruptedException, ExecutionException {
-        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1)))
+        admin().createTopics(List.of(new NewTopic(name, partitions, (short) 1)))
                 .all()
                 .get();
     }
@@ -65,7 +69,9 @@ final class RunningBroker implements AutoCloseable {
     }
 
     KafkaConsumer<String, String> consumer(Map<String, Object> config) {
-        return new KafkaConsumer<>(with(config), new StringDeserializer(), new StringDeserializer());
+        Map<String, Object> all = with(config);
+        all.putIfAbsent("fetch.max.wait.ms", 20); // A consumer closes only after its last fetch.
+        return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }
 
     private Map<String, Object> with(Map<String, Object> config) {
@@ -75,8 +81,10 @@ final class RunningBroker implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        admin.close();
+    public synchronized void close() {
+        if (admin != null) {
+            admin.close();
+        }
         broker.close();
     }
 }

@@ -3,16 +3,14 @@ package dev.millrace.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -32,13 +30,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Nodes of a cluster in this process, on free ports, with clients for them. Node n is in rack "rack-n". */
 final class RunningCluster implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+
     private static final int NODES_MAX = 5;
 
     private final Path folder;
     private final int voters;
     private final Map<String, String> settings;
-    private final List<Integer> ports = freePorts(2 * NODES_MAX);
+    private final int firstPort = FreePorts.firstOf(2 * NODES_MAX);
     private final Map<Integer, Broker> running = new ConcurrentHashMap<>();
     final Admin admin;
 
@@ -50,27 +48,8 @@ final class RunningCluster implements AutoCloseable {
         this.admin = Admin.create(with(Map.of()));
     }
 
-    /** Stays below the range of outgoing connections, which could take the port of a stopped node. */
-    private static List<Integer> freePorts(int count) {
-        return new Random()
-                .ints(20_000, 30_000)
-                .distinct()
-                .filter(RunningCluster::isFree)
-                .limit(count)
-                .boxed()
-                .toList();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException inUse) {
-            return false;
-        }
-    }
-
     String address(int id) {
-        return "127.0.0.1:" + ports.get(id - 1);
+        return "127.0.0.1:" + (firstPort + id - 1);
     }
 
     String controllerAddress(int id) {
@@ -107,7 +86,7 @@ final class RunningCluster implements AutoCloseable {
         all.put("group.initial.rebalance.delay.ms", "0");
         all.put("num.network.threads", "1");
         all.put("broker.heartbeat.interval.ms", "100");
-        all.put("broker.session.timeout.ms", "2000");
+
         all.putAll(settings);
         all.putAll(own);
         return BrokerConfig.parse(all);
@@ -122,7 +101,7 @@ final class RunningCluster implements AutoCloseable {
                         .mapToObj(id ->
                                 CompletableFuture.runAsync(() -> action.accept(id), task -> new Thread(task).start()))
                         .toArray(CompletableFuture[]::new))
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
@@ -150,7 +129,7 @@ final class RunningCluster implements AutoCloseable {
     }
 
     static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(assertion);
+        await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(assertion);
     }
 
     void write(TopicPartition partition, List<String> values) throws Exception {
@@ -174,7 +153,7 @@ final class RunningCluster implements AutoCloseable {
 
     static List<String> poll(KafkaConsumer<String, String> consumer, int count) {
         List<String> values = new ArrayList<>();
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        long deadlineNs = System.nanoTime() + Patience.LIMIT.toNanos();
         while (values.size() < count && System.nanoTime() < deadlineNs) {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
         }

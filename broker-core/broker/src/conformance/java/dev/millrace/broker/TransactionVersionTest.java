@@ -24,12 +24,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers changes of the feature transaction.version with the Java client. */
-@Timeout(60)
+@Tag("long")
 class TransactionVersionTest {
 
     private static final String TOPIC = "orders";

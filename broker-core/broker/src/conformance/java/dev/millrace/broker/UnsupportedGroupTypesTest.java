@@ -12,11 +12,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers the errors that Kafka's own clients report for share groups (KIP-932) and streams groups (KIP-1071). */
-@Timeout(60)
 class UnsupportedGroupTypesTest {
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.testing.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class PluginCallsTest {
     private final PluginCalls impatient =
             new PluginCalls(new PluginCalls.Limits(Duration.ofMillis(1), 2, Duration.ZERO), callers);
     private final PluginCalls patient =
-            new PluginCalls(new PluginCalls.Limits(Duration.ofMinutes(1), 1, Duration.ofMinutes(1)), callers);
+            new PluginCalls(new PluginCalls.Limits(Patience.LIMIT, 1, Patience.LIMIT), callers);
 
     @AfterEach
     void release() {

@@ -17,6 +17,7 @@ import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,12 +34,11 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs two workers on a real broker. */
-@Timeout(120)
 class WorkerGroupTest {
     private static Broker broker;
     private static ConnectWorker first;
@@ -79,6 +79,8 @@ class WorkerGroupTest {
                 "1",
                 "heartbeat.interval.ms",
                 "100",
+                "offset.flush.timeout.ms",
+                Integer.toString(Patience.LIMIT_MS),
                 "auto.restart.backoff.ms",
                 "10",
                 "consumer.heartbeat.interval.ms",
@@ -109,9 +111,7 @@ class WorkerGroupTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreException(RequestRefusedException.class)
-                .untilAsserted(assertion);
+        await().ignoreException(RequestRefusedException.class).untilAsserted(assertion);
     }
 
     private static void awaitOffsets(String connector, Object... next) {
@@ -178,6 +178,7 @@ class WorkerGroupTest {
     }
 
     @Test
+    @Tag("long")
     void a_connector_continues_in_its_own_offset_topic_and_a_reset_clears_both() {
         first.put("moving", counting("moving", Map.of()));
         awaitOffsets("moving", 100L);
@@ -215,6 +216,7 @@ class WorkerGroupTest {
     }
 
     @Test
+    @Tag("long")
     void a_sink_takes_the_partitions_of_a_dead_task_whose_number_is_gone() {
         first.put("numbers", counting("numbers", Map.of()));
         awaitOffsets("numbers", 100L);
@@ -227,6 +229,7 @@ class WorkerGroupTest {
     }
 
     @Test
+    @Tag("long")
     void offsets_of_a_stopped_sink_change_despite_a_dead_task() {
         Map<String, String> sink =
                 Map.of("connector.class", "MemorySink", "topics", "connect-configs", "memory", "moved");
@@ -255,6 +258,7 @@ class WorkerGroupTest {
     }
 
     @Test
+    @Tag("long")
     void a_worker_refuses_changes_while_members_of_another_kind_have_its_group() {
         try (var other = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", broker.bootstrapServers(), "group.id", "taken"),

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.client.RestClient;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,10 +20,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands against one server. Each test has its own connectors. */
+@Tag("long")
 class DeployCommandsTest {
     private static MillraceServer server;
     private static RestClient client;
@@ -63,7 +65,7 @@ class DeployCommandsTest {
                             .mapToObj(
                                     second -> producer.send(new ProducerRecord<>("ten", 0, second * 1000L, null, "x")))
                             .toList())
-                    .allSatisfy(sent -> assertThat(sent).succeedsWithin(Duration.ofSeconds(30)));
+                    .allSatisfy(sent -> assertThat(sent).succeedsWithin(Patience.LIMIT));
         }
     }
 

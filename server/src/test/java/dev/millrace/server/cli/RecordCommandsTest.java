@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -90,16 +91,14 @@ class RecordCommandsTest {
         Path file = Files.writeString(folder.resolve("connector.json"), JSON.writeValueAsString(config));
         return run(
                 status,
-                "preview --records " + records,
+                "preview --records " + records + " --timeout " + Patience.LIMIT.toSeconds(),
                 "--bootstrap-servers",
                 server.bootstrapServers(),
                 file.toString());
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(20))
-                .atMost(Duration.ofSeconds(30))
-                .until(condition);
+        await().pollInterval(Duration.ofMillis(20)).until(condition);
     }
 
     private static Map<String, String> connector(String name, Class<?> type, Map<String, String> own) {
@@ -160,6 +159,7 @@ class RecordCommandsTest {
         config.put("consumer.override.max.poll.records", "3000");
         server.connectWorker().put("orders", config);
         until(() -> written("orders").size() == 2_999);
+        until(() -> dlq(0, "list orders").contains("1 pending"));
         assertThat(dlq(0, "show orders 0:0")).contains("value: orders1717", "TASK_PUT", "refused with");
         assertThat(preview(0, sink("orders-dlq"), 5))
                 .contains("records: 1,", "refused with")

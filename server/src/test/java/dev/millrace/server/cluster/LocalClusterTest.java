@@ -3,6 +3,7 @@ package dev.millrace.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ class LocalClusterTest {
 
     private final List<String> progress = new ArrayList<>();
     private final int port = FreePorts.firstOf(4);
-    private String script = "echo 'WARNING Waiting to find the cluster'; echo 'millrace ready'; exec sleep 60";
+    private String script = "echo 'WARNING Waiting to find the cluster'; echo 'millrace ready'; exec sleep 600";
 
     private Path data() {
         return folder.resolve("my cluster");

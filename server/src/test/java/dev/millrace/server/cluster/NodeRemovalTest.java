@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.testing.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +20,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual's steps on three nodes in this process. */
-@Timeout(180)
+@Tag("long")
 class NodeRemovalTest {
     private static final List<Integer> IDS = List.of(1, 2, 3);
 
@@ -51,9 +51,7 @@ class NodeRemovalTest {
                         "controller.quorum.bootstrap.servers",
                         IDS.stream().map(this::controllerAddress).collect(Collectors.joining(",")),
                         "broker.heartbeat.interval.ms",
-                        "100",
-                        "broker.session.timeout.ms",
-                        "2000")))));
+                        "100")))));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(1)))) {
             admin.createTopics(List.of(new NewTopic("orders", 3, (short) 2)))
                     .all()
@@ -83,13 +81,13 @@ class NodeRemovalTest {
 
     /** @param expected each node's id, state and number of replicas */
     private void awaitNodes(String... expected) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            var status = (StatusReport) StatusQuery.run(address(1));
-            assertThat(status.activeController()).isNotNull();
-            assertThat(status.nodes())
-                    .map(node -> node.id() + " " + node.state() + " " + node.replicas())
-                    .containsExactly(expected);
-        });
+        await().untilAsserted(() -> assertThat(StatusQuery.run(address(1)))
+                .isInstanceOfSatisfying(StatusReport.class, status -> {
+                    assertThat(status.activeController()).isNotNull();
+                    assertThat(status.nodes())
+                            .map(node -> node.id() + " " + node.state() + " " + node.replicas())
+                            .containsExactly(expected);
+                }));
     }
 
     private static void onAllNodes(Consumer<Integer> action) {

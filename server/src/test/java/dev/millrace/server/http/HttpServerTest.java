@@ -1,16 +1,20 @@
 package dev.millrace.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.testing.Patience;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,14 +24,12 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class HttpServerTest {
 
-    private static final int READ_TIMEOUT_MS = 20_000;
     private static final HttpLimits LIMITS = HttpLimits.DEFAULT;
 
+    private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch finish = new CountDownLatch(1);
     private final List<Socket> clients = new ArrayList<>();
     private HttpServer server = start(LIMITS);
@@ -35,9 +37,11 @@ class HttpServerTest {
     @Path("/")
     public static final class Resource {
 
+        private final CountDownLatch begun;
         private final CountDownLatch finish;
 
-        Resource(CountDownLatch finish) {
+        Resource(CountDownLatch begun, CountDownLatch finish) {
+            this.begun = begun;
             this.finish = finish;
         }
 
@@ -56,6 +60,7 @@ class HttpServerTest {
         @GET
         @Path("long")
         public String takesLong() throws InterruptedException {
+            begun.countDown();
             finish.await();
             return "done";
         }
@@ -64,7 +69,7 @@ class HttpServerTest {
     private HttpServer start(HttpLimits limits) {
         var listener = new HttpListener("127.0.0.1", 0);
         var started = HttpServer.bind(listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), limits);
-        started.serve(Set.of(new Resource(finish)));
+        started.serve(Set.of(new Resource(begun, finish)));
         return started;
     }
 
@@ -86,7 +91,7 @@ class HttpServerTest {
         URI address = URI.create(server.address());
         var client = new Socket(address.getHost(), address.getPort());
         clients.add(client);
-        client.setSoTimeout(READ_TIMEOUT_MS);
+        client.setSoTimeout(Patience.LIMIT_MS);
         OutputStream out = client.getOutputStream();
         out.write(request.getBytes(StandardCharsets.US_ASCII));
         out.flush();
@@ -144,12 +149,36 @@ class HttpServerTest {
     @Test
     void hangs_up_on_a_client_that_has_fallen_silent_but_not_on_one_that_waits_for_its_answer() throws IOException {
         restart(new HttpLimits(200, 1_000, 8, 8));
-        Socket waiting = send("GET /long HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+        Socket waiting = beginLongRequest();
         assertThat(answer(send("POST /length HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nx")))
                 .isEmpty();
         assertThat(answer(send("GET /heal"))).isEmpty();
         finish.countDown();
         assertThat(answer(waiting)).endsWith("done");
+    }
+
+    /** Tries again if the server has hung up in the pause between the connection and the request. */
+    private Socket beginLongRequest() throws IOException {
+        while (true) {
+            Socket client = send("GET /long HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+            await().until(() -> begun.getCount() == 0 || isClosed(client));
+            if (begun.getCount() == 0) {
+                return client;
+            }
+        }
+    }
+
+    private static boolean isClosed(Socket client) throws IOException {
+        client.setSoTimeout(1);
+        try {
+            return client.getInputStream().read() < 0;
+        } catch (SocketTimeoutException open) {
+            return false;
+        } catch (SocketException reset) {
+            return true;
+        } finally {
+            client.setSoTimeout(Patience.LIMIT_MS);
+        }
     }
 
     @Test
@@ -183,11 +212,11 @@ class HttpServerTest {
     void refuses_requests_beyond_its_limits_and_still_answers_health_checks() throws IOException {
         restart(new HttpLimits(30_000, 1_000, 2, 1));
         List<Socket> waiting = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) {
             waiting.add(send("GET /long HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"));
         }
-        Socket refused = send("GET /long HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
-        waiting.add(refused);
+        await("a refusal").until(() -> hasAnswer(waiting));
+
         assertThat(ask("GET /health", "Host: localhost")).endsWith("well");
         finish.countDown();
         List<String> answers = new ArrayList<>();
@@ -200,5 +229,14 @@ class HttpServerTest {
                 .singleElement()
                 .asString()
                 .contains("2 requests are being processed and 1 more wait: try again later");
+    }
+
+    private static boolean hasAnswer(List<Socket> clients) throws IOException {
+        for (Socket client : clients) {
+            if (client.getInputStream().available() > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 class StopHookTest {
@@ -40,7 +39,6 @@ class StopHookTest {
     }
 
     @Test
-    @Timeout(60)
     void errors_while_the_program_stops_are_logged() throws IOException, InterruptedException {
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

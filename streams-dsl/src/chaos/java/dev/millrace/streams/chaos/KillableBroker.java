@@ -1,9 +1,9 @@
 package dev.millrace.streams.chaos;
 
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 
 /**
@@ -23,7 +23,7 @@ final class KillableBroker implements AutoCloseable {
     KillableBroker(Path folder) {
         this.folder = folder;
         String elsewhere = System.getProperty("millrace.chaos.bootstrap", "");
-        this.port = elsewhere.isEmpty() ? freePort() : 0;
+        this.port = elsewhere.isEmpty() ? FreePorts.next() : 0;
         this.bootstrap = elsewhere.isEmpty() ? "127.0.0.1:" + port : elsewhere;
         if (elsewhere.isEmpty()) {
             start();
@@ -91,14 +91,6 @@ final class KillableBroker implements AutoCloseable {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +13,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExactlyOnceTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static TestCluster cluster;
 
     @BeforeAll
@@ -95,6 +94,7 @@ class ExactlyOnceTest {
     }
 
     @Nested
+    @Tag("long")
     class that_grows_and_shrinks {
 
         @Test
@@ -113,7 +113,6 @@ class ExactlyOnceTest {
                 third.start();
                 addTo(events, job, 8);
                 Awaitility.await()
-                        .atMost(PATIENCE)
                         .until(() -> third.metrics().tasksRunning() >= 2
                                 && tasks(first) + tasks(second) + tasks(third) == 2 * WordCounts.PARTITIONS);
                 first.close();
@@ -138,6 +137,7 @@ class ExactlyOnceTest {
     }
 
     @Nested
+    @Tag("long")
     class whose_instance_hangs_in_the_middle_of_a_transaction {
 
         /** The hanging instance keeps its session alive, and wakes up when others have its tasks. */
@@ -159,9 +159,9 @@ class ExactlyOnceTest {
                 }
             });
             try (zombie;
-                    StreamsApplication other = job.instance("other", impatient, (key, word) -> {})) {
+                    StreamsApplication other = job.instance("other")) {
                 zombie.start();
-                Awaitility.await().atMost(PATIENCE).untilTrue(hangs);
+                Awaitility.await().untilTrue(hangs);
                 other.start();
                 awaitTasks(other, 2 * WordCounts.PARTITIONS);
                 job.awaitDrained(other);
@@ -172,7 +172,6 @@ class ExactlyOnceTest {
                 cluster.produce(job.in, more);
                 events.addAll(more);
                 Awaitility.await()
-                        .atMost(PATIENCE)
                         .until(() -> zombie.state() == ApplicationState.RUNNING
                                 && zombie.metrics().tasksRunning() >= 1
                                 && other.metrics().tasksRunning() < 2 * WordCounts.PARTITIONS);
@@ -192,7 +191,6 @@ class ExactlyOnceTest {
 
     private static void awaitTasks(StreamsApplication application, int count) {
         Awaitility.await("tasks of " + application)
-                .atMost(PATIENCE)
                 .until(() -> application.metrics().tasksRunning() == count);
     }
 }

@@ -26,7 +26,6 @@ import org.awaitility.Awaitility;
 public final class WordCounts {
 
     static final int PARTITIONS = 4;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final TestCluster cluster;
     public final String applicationId = "words-" + UUID.randomUUID().toString().substring(0, 8);
@@ -78,7 +77,7 @@ public final class WordCounts {
     }
 
     public void awaitDrained(StreamsApplication application) {
-        Awaitility.await("input drained").atMost(PATIENCE).until(application::drained);
+        Awaitility.await("input drained").until(application::drained);
     }
 
     /** Checks the last count of each word and window, and that no count was repeated or taken back. */

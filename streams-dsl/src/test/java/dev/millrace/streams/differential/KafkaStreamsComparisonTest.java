@@ -11,6 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * The same operators over the same input produce the same records as in Kafka Streams: keys, values, event times, order.
@@ -23,6 +24,7 @@ class KafkaStreamsComparisonTest {
     }
 
     @Property(shrinking = ShrinkingMode.BOUNDED)
+    @Tag("long")
     void give_the_same_output_in_any_chain(
             @ForAll("chains") List<Operator> chain, @ForAll("inputs") List<Input> inputs) {
         compare(chain, inputs);

@@ -2,8 +2,8 @@ package dev.millrace.streams.kafka;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.Patience;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ abstract class ApplicationFixture {
 
     @AfterEach
     final void closeInstances() {
-        instances.forEach(instance -> instance.close(Duration.ofSeconds(30)));
+        instances.forEach(instance -> instance.close(Patience.LIMIT));
     }
 
     final Topology topology(Consumer<StreamsBuilder> operators) {
@@ -89,6 +89,6 @@ abstract class ApplicationFixture {
     }
 
     static void until(BooleanSupplier condition) {
-        await().atMost(Duration.ofSeconds(45)).until(condition::getAsBoolean);
+        await().until(condition::getAsBoolean);
     }
 }

@@ -90,7 +90,7 @@ public final class EmbeddedCluster implements AutoCloseable {
             consumer.assign(consumer.partitionsFor(topic).stream()
                     .map(info -> new TopicPartition(topic, info.partition()))
                     .toList());
-            await().pollInSameThread().atMost(Duration.ofSeconds(45)).untilAsserted(() -> {
+            await().pollInSameThread().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> records.add(record.key() + "=" + record.value()));
                 assertThat(records).hasSizeGreaterThanOrEqualTo(count);

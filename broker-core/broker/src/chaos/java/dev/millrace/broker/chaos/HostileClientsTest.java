@@ -3,10 +3,13 @@ package dev.millrace.broker.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.RandomRequests;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -41,10 +45,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs a broker with a heap of 64 MB on this machine and lets misbehaving clients connect to it, while one well-behaved
- * client must be served all the time. Each scenario exists twice: for a few seconds in every build, and at full length
+ * client must be served all the time. Each scenario exists twice: for a few seconds, and at full length
  * with the tag {@code chaos}. Prints its figures.
  */
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
+@Tag("long")
 class HostileClientsTest {
 
     private static final String HEAP = System.getProperty("millrace.hostile.heap", "64m");
@@ -73,8 +78,14 @@ class HostileClientsTest {
         settings.putAll(more);
         KillableBroker broker = new KillableBroker(folder, settings, List.of("-Xmx" + HEAP, "-Xss512k"));
         broker.awaitReady();
-        createTopics(broker, Map.of(), "sound");
         return broker;
+    }
+
+    /** Returns a client that has its connections and its topic, which the broker creates on first use. */
+    private static WellBehavedClient served(KillableBroker broker) {
+        WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound");
+        Awaitility.await().until(() -> sound.written() > 20);
+        return sound;
     }
 
     private static void createTopics(KillableBroker broker, Map<String, String> configs, String... names)
@@ -91,6 +102,7 @@ class HostileClientsTest {
     private Socket connect(KillableBroker broker) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), broker.port());
         sockets.add(socket);
+        socket.setSoTimeout(Patience.LIMIT_MS);
         return socket;
     }
 
@@ -134,7 +146,7 @@ class HostileClientsTest {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         try (KillableBroker broker = start(Map.of());
-                WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound")) {
+                WellBehavedClient sound = served(broker)) {
             createTopics(broker, Map.of(), "fuzzed");
             GuidedFuzzer requests = new GuidedFuzzer(random, randomRequests(broker, random));
             new HostileConnections(broker.port(), requests, Math.max(2_000, count / 10)).run(THREADS);
@@ -144,19 +156,21 @@ class HostileClientsTest {
             long begun = System.nanoTime();
             hostile.run(THREADS);
             double seconds = (System.nanoTime() - begun) / 1e9;
-            Footprint after = settled(broker);
             System.out.printf(
                     "%d requests over %d connections in %.0f s: %s%n",
                     hostile.sent(), hostile.connections(), seconds, requests.figures());
             System.out.println(sound.end());
-            System.out.println("at the end: " + after);
+            System.out.println("at the end: " + settled(broker));
             System.out.println("lines of log: " + linesWith("", broker) + ", of closed connections: "
                     + linesWith("Connection closed", broker));
             assertNothingBroke(broker);
             assertThat(linesWith("Connection closed", broker)).isLessThanOrEqualTo(hostile.connections() * 2L);
-            assertThat(after.threads()).isLessThanOrEqualTo(before.threads() + 2);
-            assertThat(after.directBytes()).isLessThan(before.directBytes() + 20L * MEGABYTE);
-            assertThat(after.heapBytes()).isLessThan(40L * MEGABYTE);
+            Awaitility.await().untilAsserted(() -> {
+                Footprint after = broker.measure();
+                assertThat(after.threads()).isLessThanOrEqualTo(before.threads() + 2);
+                assertThat(after.directBytes()).isLessThan(before.directBytes() + 20L * MEGABYTE);
+                assertThat(after.heapBytes()).isLessThan(40L * MEGABYTE);
+            });
         }
     }
 
@@ -192,34 +206,42 @@ class HostileClientsTest {
     // Idle connections
 
     @Test
-    void limits_the_memory_and_lifetime_of_idle_connections() throws Exception {
-        idle(300, 2_000);
+    void limits_the_memory_of_idle_connections() throws Exception {
+        measureIdle(300);
+    }
+
+    @Test
+    void closes_idle_connections() throws Exception {
+        expireIdle(300, 2_000);
     }
 
     @Test
     @Tag("chaos")
-    void limits_the_memory_and_lifetime_of_ten_thousand_idle_connections() throws Exception {
-        idle(CONNECTIONS, 40_000);
+    void limits_the_memory_of_ten_thousand_idle_connections() throws Exception {
+        measureIdle(CONNECTIONS);
     }
 
-    private void idle(int count, int idleMs) throws Exception {
-        try (KillableBroker broker = start(Map.of("connections.max.idle.ms", Integer.toString(idleMs)));
-                WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound")) {
-            Awaitility.await().until(() -> sound.written() > 20);
+    @Test
+    @Tag("chaos")
+    void closes_ten_thousand_idle_connections() throws Exception {
+        expireIdle(CONNECTIONS, 40_000);
+    }
+
+    private void measureIdle(int count) throws Exception {
+        try (KillableBroker broker = start(Map.of());
+                WellBehavedClient sound = served(broker)) {
             Footprint before = broker.measure();
-            byte[] request = framed(new MetadataRequest.Builder(List.of("sound"), false)
-                    .build((short) 12)
-                    .serializeWithHeader(new RequestHeader(ApiKeys.METADATA, (short) 12, "idle", 1)));
             for (int i = 0; i < count; i++) {
                 Socket socket = connect(broker);
                 if (i % 2 == 0) {
-                    socket.getOutputStream().write(request);
+                    socket.getOutputStream().write(metadataRequest(List.of("sound")));
                     int size = ByteBuffer.wrap(socket.getInputStream().readNBytes(4))
                             .getInt();
                     socket.getInputStream().readNBytes(size);
                 }
             }
-            Footprint with = broker.measure();
+            Footprint with =
+                    Awaitility.await().until(broker::measure, open -> open.files() - before.files() > count * 9 / 10);
             System.out.println("before:           " + before);
             System.out.println("with " + count + " idle: " + with);
             System.out.printf(
@@ -227,19 +249,49 @@ class HostileClientsTest {
                     (with.residentBytes() - before.residentBytes()) / count,
                     (with.heapBytes() - before.heapBytes()) / count,
                     (with.directBytes() - before.directBytes()) / count);
-            int open = with.files() - before.files();
-            for (Socket socket : sockets) {
-                socket.setSoTimeout(idleMs * 3 + 60_000);
-                assertThat(socket.getInputStream().read()).isEqualTo(-1);
-            }
-            Footprint after = settled(broker);
-            System.out.println("after they were closed: " + after);
             System.out.println(sound.end());
             assertNothingBroke(broker);
-            assertThat(open).isGreaterThan(count * 9 / 10);
             assertThat((with.heapBytes() - before.heapBytes()) / count).isLessThan(5_000);
-            assertThat(after.files()).isLessThan(before.files() + 10);
         }
+    }
+
+    private void expireIdle(int count, int idleMs) throws Exception {
+        try (KillableBroker broker = start(Map.of("connections.max.idle.ms", Integer.toString(idleMs)));
+                WellBehavedClient sound = served(broker)) {
+            Footprint before = broker.measure();
+            for (int i = 0; i < count; i++) {
+                Socket socket = connect(broker);
+                if (i % 2 == 0) {
+                    socket.getOutputStream().write(metadataRequest(List.of("sound")));
+                }
+            }
+            for (Socket socket : sockets) {
+                awaitClose(socket);
+            }
+            System.out.println("after they were closed: " + withoutConnections(broker, before));
+            System.out.println(sound.end());
+            assertNothingBroke(broker);
+        }
+    }
+
+    /** Measures once the broker has about as few open files as before. */
+    private static Footprint withoutConnections(KillableBroker broker, Footprint before) {
+        return Awaitility.await().until(broker::measure, after -> after.files() < before.files() + 10);
+    }
+
+    /** Reads until the broker closes the connection, and returns the bytes. */
+    private static byte[] awaitClose(Socket socket) throws IOException {
+        try {
+            return socket.getInputStream().readAllBytes();
+        } catch (SocketException reset) {
+            return new byte[0];
+        }
+    }
+
+    private static byte[] metadataRequest(List<String> topics) {
+        return framed(new MetadataRequest.Builder(topics, false)
+                .build((short) 12)
+                .serializeWithHeader(new RequestHeader(ApiKeys.METADATA, (short) 12, "hostile", 1)));
     }
 
     private static byte[] framed(ByteBuffer request) {
@@ -252,68 +304,81 @@ class HostileClientsTest {
     // Clients that never read
 
     @Test
-    void limits_the_memory_for_clients_that_never_read_and_closes_them() throws Exception {
-        neverReading(20, 2_000);
+    void limits_the_memory_for_clients_that_never_read() throws Exception {
+        measureNeverReading(20);
+    }
+
+    @Test
+    void closes_clients_that_never_read() throws Exception {
+        expireNeverReading(20, 2_000);
     }
 
     @Test
     @Tag("chaos")
-    void limits_the_memory_for_many_clients_that_never_read_and_closes_them() throws Exception {
-        neverReading(500, 20_000);
+    void limits_the_memory_for_many_clients_that_never_read() throws Exception {
+        measureNeverReading(500);
     }
 
-    private void neverReading(int count, int idleMs) throws Exception {
-        try (KillableBroker broker = start(Map.of("connections.max.idle.ms", Integer.toString(idleMs)));
-                WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound")) {
-            Footprint before = broker.measure();
-            // A long topic name in the request causes an equally long response.
-            List<String> names = Stream.generate(() -> "n".repeat(240)).limit(1).toList();
-            List<String> topics = new ArrayList<>();
-            for (int i = 0; i < 200; i++) {
-                topics.add(names.get(0).substring(4) + i);
-            }
-            byte[] request = framed(new MetadataRequest.Builder(topics, false)
-                    .build((short) 12)
-                    .serializeWithHeader(new RequestHeader(ApiKeys.METADATA, (short) 12, "deaf", 1)));
-            long taken = 0;
-            List<SocketChannel> channels = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                SocketChannel channel = SocketChannel.open();
-                channel.setOption(java.net.StandardSocketOptions.SO_RCVBUF, 8_192);
-                channel.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port()));
-                channel.configureBlocking(false);
-                channels.add(channel);
-            }
-            ByteBuffer requests = ByteBuffer.allocate(200 * request.length);
-            for (int i = 0; i < 200; i++) {
-                requests.put(request);
-            }
-            for (int round = 0; round < 10; round++) {
-                for (SocketChannel channel : channels) {
-                    try {
-                        taken += channel.write(requests.flip());
-                    } catch (IOException closed) {
-                        // The broker has closed this idle connection.
-                    }
-                    requests.limit(requests.capacity());
-                }
-            }
+    @Test
+    @Tag("chaos")
+    void closes_many_clients_that_never_read() throws Exception {
+        expireNeverReading(500, 20_000);
+    }
+
+    private void measureNeverReading(int count) throws Exception {
+        try (KillableBroker broker = start(Map.of());
+                WellBehavedClient sound = served(broker)) {
+            System.out.println("before: " + broker.measure());
+            long sent = sendWithoutReading(broker, count);
             Footprint with = broker.measure();
-            System.out.println("before: " + before);
-            System.out.printf("with %d that never read, %.1f MB of requests sent: %s%n", count, taken / 1e6, with);
-            Awaitility.await()
-                    .atMost(idleMs * 4L + 30_000, TimeUnit.MILLISECONDS)
-                    .until(() -> {
-                        return broker.measure().files() < before.files() + 10;
-                    });
-            System.out.println("after they were closed: " + broker.measure());
+            System.out.printf("with %d that never read, %.1f MB of requests sent: %s%n", count, sent / 1e6, with);
             System.out.println(sound.end());
             assertNothingBroke(broker);
             assertThat(with.directBytes()).isLessThan(64L * MEGABYTE);
+        }
+    }
+
+    private void expireNeverReading(int count, int idleMs) throws Exception {
+        try (KillableBroker broker = start(Map.of("connections.max.idle.ms", Integer.toString(idleMs)));
+                WellBehavedClient sound = served(broker)) {
+            Footprint before = broker.measure();
+            sendWithoutReading(broker, count);
+            System.out.println("after they were closed: " + withoutConnections(broker, before));
+            System.out.println(sound.end());
+            assertNothingBroke(broker);
+        }
+    }
+
+    /** Opens connections and fills them with requests. Returns the number of bytes sent. */
+    private long sendWithoutReading(KillableBroker broker, int count) throws IOException {
+        // A long topic name in the request causes an equally long response.
+        byte[] request = metadataRequest(
+                IntStream.range(0, 200).mapToObj(i -> "n".repeat(236) + i).toList());
+        List<SocketChannel> channels = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            SocketChannel channel = SocketChannel.open();
+            sockets.add(channel.socket());
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, 8_192);
+            channel.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), broker.port()));
+            channel.configureBlocking(false);
+            channels.add(channel);
+        }
+        ByteBuffer requests = ByteBuffer.allocate(200 * request.length);
+        for (int i = 0; i < 200; i++) {
+            requests.put(request);
+        }
+        long sent = 0;
+        for (int round = 0; round < 10; round++) {
             for (SocketChannel channel : channels) {
-                channel.close();
+                try {
+                    sent += channel.write(requests.flip());
+                } catch (IOException closed) {
+                    // The broker has closed this idle connection.
+                }
+                requests.limit(requests.capacity());
             }
         }
+        return sent;
     }
 
     // Requests that announce a large size and arrive slowly
@@ -335,16 +400,17 @@ class HostileClientsTest {
      */
     private void claims(int count, int partBytes) throws Exception {
         try (KillableBroker broker = start(Map.of());
-                WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound")) {
+                WellBehavedClient sound = served(broker)) {
             Footprint before = broker.measure();
             for (int i = 0; i < 100; i++) {
                 Socket socket = connect(broker);
                 socket.getOutputStream()
                         .write(ByteBuffer.allocate(8).putInt(Integer.MAX_VALUE).array());
-                socket.setSoTimeout(20_000);
-                assertThat(closes(socket)).isTrue();
+
+                assertThat(awaitClose(socket)).isEmpty();
             }
-            assertThat(linesWith("Connection closed", broker)).isBetween(1L, 100L);
+            Awaitility.await().untilAsserted(() -> assertThat(linesWith("Connection closed", broker))
+                    .isBetween(1L, 100L));
             List<SocketChannel> channels = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 SocketChannel channel =
@@ -370,7 +436,7 @@ class HostileClientsTest {
             Footprint parts = broker.measure();
             System.out.printf("with %.1f MB of it sent: %s%n", sent / 1e6, parts);
             long writtenBefore = sound.written();
-            Awaitility.await().atMost(1, TimeUnit.MINUTES).until(() -> sound.written() > writtenBefore + 20);
+            Awaitility.await().until(() -> sound.written() > writtenBefore + 20);
             System.out.println(sound.end());
             for (SocketChannel channel : channels) {
                 channel.close();
@@ -380,14 +446,6 @@ class HostileClientsTest {
             assertNothingBroke(broker);
             assertThat(claimed.directBytes()).isLessThan(before.directBytes() + 30L * MEGABYTE);
             assertThat(parts.directBytes()).isLessThan(64L * MEGABYTE);
-        }
-    }
-
-    private static boolean closes(Socket socket) {
-        try {
-            return socket.getInputStream().read() < 0;
-        } catch (IOException reset) {
-            return true;
         }
     }
 
@@ -408,7 +466,7 @@ class HostileClientsTest {
 
     private void opens(Map<String, ByteBuffer> bombs) throws Exception {
         try (KillableBroker broker = start(Map.of("log.cleaner.backoff.ms", "500"));
-                WellBehavedClient sound = new WellBehavedClient(broker.bootstrapServers(), "sound")) {
+                WellBehavedClient sound = served(broker)) {
             createTopics(broker, Map.of(), "as-it-comes");
             createTopics(broker, Map.of("compression.type", "uncompressed"), "uncompressed");
             createTopics(broker, Map.of("compression.type", "zstd"), "zstd");
@@ -449,6 +507,7 @@ class HostileClientsTest {
     @Test
     void rejects_an_unknown_codec_in_every_version() throws Exception {
         try (KillableBroker broker = start(Map.of())) {
+            createTopics(broker, Map.of(), "sound");
             for (short version = ApiKeys.PRODUCE.oldestVersion(); version <= 9; version++) {
                 assertThat(produce(broker, "sound", DecompressionBombs.inNoCodec(), version))
                         .as("version %d", version)
@@ -472,7 +531,7 @@ class HostileClientsTest {
         ProduceRequest request = new ProduceRequest(data, version);
         RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, version, "bomber", 1);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), broker.port())) {
-            socket.setSoTimeout(120_000);
+            socket.setSoTimeout(Patience.LIMIT_MS);
             socket.getOutputStream().write(framed(request.serializeWithHeader(header)));
             int size = ByteBuffer.wrap(socket.getInputStream().readNBytes(4)).getInt();
             ByteBuffer response = ByteBuffer.wrap(socket.getInputStream().readNBytes(size));

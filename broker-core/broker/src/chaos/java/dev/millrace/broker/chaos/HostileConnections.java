@@ -1,5 +1,6 @@
 package dev.millrace.broker.chaos;
 
+import dev.millrace.testing.Patience;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class HostileConnections {
 
     private static final int REQUESTS_PER_CONNECTION = 40;
-    private static final int SILENCE_MS_MAX = 60_000;
 
     /** Some requests wait for an event, and some have no response. */
     private static final int ANSWER_MS_MAX = 30;
@@ -104,7 +104,7 @@ final class HostileConnections {
         ByteBuffer all = ByteBuffer.allocate(size);
         frames.forEach(all::put);
         sent.addAndGet(REQUESTS_PER_CONNECTION);
-        socket.setSoTimeout(SILENCE_MS_MAX);
+        socket.setSoTimeout(Patience.LIMIT_MS);
         socket.getOutputStream().write(all.array());
         // The broker reads everything in transit before the end of the stream.
         socket.shutdownOutput();

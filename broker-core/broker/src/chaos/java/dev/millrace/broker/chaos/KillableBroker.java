@@ -1,11 +1,10 @@
 package dev.millrace.broker.chaos;
 
+import dev.millrace.testing.FreePorts;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** A broker in its own process that can be killed with SIGKILL and restarted on the same data and port. */
@@ -25,14 +23,6 @@ final class KillableBroker implements AutoCloseable {
 
     private static final int START_SECONDS_MAX = 120;
     private static final int STOP_SECONDS_MAX = 60;
-
-    /**
-     * Below the range of ephemeral ports: a client might otherwise get this port while the broker is down, and even
-     * connect to itself.
-     */
-    private static final int PORT_MIN = 20_000;
-
-    private static final int PORT_MAX = 30_000;
 
     private final Path output;
     private final int port;
@@ -53,7 +43,7 @@ final class KillableBroker implements AutoCloseable {
     /** @param options JVM options, such as the heap size */
     KillableBroker(Path folder, Map<String, String> settings, List<String> options) {
         this.output = folder.resolve("broker.out");
-        this.port = freePort();
+        this.port = FreePorts.next();
         Map<String, String> all = new HashMap<>(settings);
         all.putIfAbsent("listeners", "PLAINTEXT://127.0.0.1:" + port);
         all.putIfAbsent("log.dirs", folder.resolve("data").toString());
@@ -179,16 +169,5 @@ final class KillableBroker implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         kill();
-    }
-
-    static int freePort() {
-        while (true) {
-            int candidate = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
-            try (ServerSocket socket = new ServerSocket(candidate, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException taken) {
-                // Try the next port.
-            }
-        }
     }
 }

@@ -3,19 +3,18 @@ package dev.millrace.broker.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -48,11 +47,10 @@ final class KillableCluster implements AutoCloseable {
 
     KillableCluster(Path folder) {
         this.folder = folder;
-        Iterator<Integer> ports =
-                Stream.generate(KillableBroker::freePort).distinct().iterator();
+
         for (int id : IDS) {
-            bound.put(id, new Ports(ports.next(), ports.next()));
-            advertised.put(id, new Ports(ports.next(), ports.next()));
+            bound.put(id, new Ports(FreePorts.next(), FreePorts.next()));
+            advertised.put(id, new Ports(FreePorts.next(), FreePorts.next()));
         }
         admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers(), "request.timeout.ms", 10_000));
     }

@@ -1,5 +1,6 @@
 package dev.millrace.broker.reference;
 
+import dev.millrace.testing.Patience;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * retries or hides errors. Reconnects after the broker has closed the connection.
  */
 final class ClientConnection implements AutoCloseable {
-
-    private static final int READ_TIMEOUT_MS = 10_000;
 
     private final InetSocketAddress address;
     private final String clientId;
@@ -83,7 +82,7 @@ final class ClientConnection implements AutoCloseable {
             socket = new Socket();
             socket.connect(address);
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(READ_TIMEOUT_MS);
+            socket.setSoTimeout(Patience.LIMIT_MS);
         }
         return socket;
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of a running Kafka with {@code -Dmillrace.reference=HOST:PORT}. {@code -Dmillrace.record} records the responses of
  * that Kafka. {@code -Dmillrace.scripts=REGEX} selects scripts.
  */
+@Tag("long")
 class KafkaComparisonTest {
 
     private static final String KAFKA_VERSION = "4.3.1";

@@ -124,13 +124,10 @@ final class ScriptClient implements AutoCloseable {
         Predicate<ApiMessage> settled = options.until;
         if (settled != null && answer != null && !settled.test(answer)) {
             ApiMessage[] latest = {answer};
-            Awaitility.await(step)
-                    .atMost(Duration.ofSeconds(15))
-                    .pollInterval(Duration.ofMillis(20))
-                    .until(() -> {
-                        latest[0] = connection(options.clientId).send(key, version, request);
-                        return latest[0] != null && settled.test(latest[0]);
-                    });
+            Awaitility.await(step).pollInterval(Duration.ofMillis(20)).until(() -> {
+                latest[0] = connection(options.clientId).send(key, version, request);
+                return latest[0] != null && settled.test(latest[0]);
+            });
             answer = latest[0];
         }
         JsonNode recorded = answer == null
@@ -194,10 +191,7 @@ final class ScriptClient implements AutoCloseable {
 
     /** Waits for a change to take effect. */
     void await(String description, Callable<Boolean> condition) {
-        Awaitility.await(description)
-                .atMost(Duration.ofSeconds(15))
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
+        Awaitility.await(description).pollInterval(Duration.ofMillis(20)).until(condition);
     }
 
     /** Returns the topic's id; zero if it does not exist. */

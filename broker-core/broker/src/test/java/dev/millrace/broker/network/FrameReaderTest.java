@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -25,6 +26,7 @@ class FrameReaderTest {
     private final FrameReader frames = new FrameReader(FRAME_BYTES_MAX, UnpooledByteBufAllocator.DEFAULT);
 
     @Property(tries = 400)
+    @Tag("long")
     void finds_all_frames_for_any_split_of_the_stream(
             @ForAll @Size(max = 8) List<@IntRange(max = 300) Integer> sizes,
             @ForAll @Size(max = 30) List<@IntRange(min = 1, max = 200) Integer> chunks,

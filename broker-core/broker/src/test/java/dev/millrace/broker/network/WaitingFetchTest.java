@@ -39,10 +39,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Answers waiting fetches over real sockets and two network loops, so that the other loop can send the response. */
-@Timeout(60)
 class WaitingFetchTest {
 
     private static final int SEND_BUFFER_BYTES = 64 << 10;

@@ -22,6 +22,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -110,6 +111,7 @@ class LogDirMoveCrashTest {
     }
 
     @Property(tries = 500, shrinking = ShrinkingMode.OFF)
+    @Tag("long")
     void neither_loses_nor_duplicates_records(@ForAll long seed) throws IOException {
         begin(seed);
         for (int step = 0; step < STEPS; step++) {

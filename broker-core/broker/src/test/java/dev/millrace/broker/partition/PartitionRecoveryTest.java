@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Measures the cost of recovery after a killed process, as bytes read from the disk. */
@@ -38,6 +39,7 @@ class PartitionRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void reads_little_of_the_flushed_records() throws IOException {
         TestPartition replica = TestPartition.alone(Map.of("flush.messages", "1", "segment.bytes", "67108864"));
         String value = "x".repeat(512 << 10);

@@ -10,14 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class ThreadLoopTest {
 
     private final List<String> fatal = new CopyOnWriteArrayList<>();
@@ -142,18 +139,12 @@ class ThreadLoopTest {
         @Test
         void keeps_the_order_of_submission() throws Exception {
             List<String> ran = new ArrayList<>();
-            CountDownLatch begun = new CountDownLatch(1);
-            CountDownLatch end = new CountDownLatch(1);
-            loop.execute(() -> {
-                begun.countDown();
-                assertThat(await(end)).isTrue();
-                ran.add("first");
-            });
-            begun.await();
+            CompletableFuture<Void> end = occupyLoop();
+            loop.execute(() -> ran.add("first"));
             loop.execute(() -> ran.add("second"));
             loop.executeInlineIfIdle(() -> ran.add("third"));
             assertThat(ran).isEmpty();
-            end.countDown();
+            end.complete(null);
             awaitTasks();
             assertThat(ran).containsExactly("first", "second", "third");
         }
@@ -172,14 +163,6 @@ class ThreadLoopTest {
             awaitTasks();
             assertThat(ran[0]).isEqualTo(20_000);
         }
-
-        private static boolean await(CountDownLatch latch) {
-            try {
-                return latch.await(10, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
     }
 
     @Nested
@@ -189,6 +172,7 @@ class ThreadLoopTest {
         void run_in_the_order_of_their_deadlines() throws Exception {
             List<String> ran = new ArrayList<>();
             CountDownLatch done = new CountDownLatch(3);
+            CompletableFuture<Void> end = occupyLoop();
             long nowMs = loop.nowMs();
             for (int delay : new int[] {30, 10, 20}) {
                 loop.schedule(nowMs + delay, () -> {
@@ -197,7 +181,9 @@ class ThreadLoopTest {
                     done.countDown();
                 });
             }
-            assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+            end.complete(null);
+            done.await();
+
             assertThat(ran).containsExactly("after 10", "after 20", "after 30");
         }
 
@@ -205,6 +191,7 @@ class ThreadLoopTest {
         void do_not_run_if_cancelled_on_any_thread() throws Exception {
             CountDownLatch done = new CountDownLatch(1);
             List<String> ran = new ArrayList<>();
+            CompletableFuture<Void> end = occupyLoop();
             long nowMs = loop.nowMs();
             Loop.Timer outside = loop.schedule(nowMs + 20, () -> ran.add("cancelled outside"));
             Loop.Timer inside = loop.schedule(nowMs + 20, () -> ran.add("cancelled inside"));
@@ -212,7 +199,8 @@ class ThreadLoopTest {
             loop.execute(inside::cancel);
             loop.execute(inside::cancel);
             loop.schedule(nowMs + 40, done::countDown);
-            assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+            end.complete(null);
+            done.await();
             assertThat(ran).isEmpty();
         }
 
@@ -232,7 +220,7 @@ class ThreadLoopTest {
                 stop[0] = true;
                 done.countDown();
             });
-            assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+            done.await();
         }
     }
 
@@ -258,6 +246,18 @@ class ThreadLoopTest {
                     .hasMessageContaining("loop-under-test");
             assertThatThrownBy(() -> loop.executeInlineIfIdle(() -> {})).isInstanceOf(RejectedExecutionException.class);
         }
+    }
+
+    /** Keeps the loop in a task until the result is completed. The tasks submitted meanwhile run before the next timer. */
+    private CompletableFuture<Void> occupyLoop() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        loop.execute(() -> {
+            begun.countDown();
+            end.join();
+        });
+        begun.await();
+        return end;
     }
 
     private void awaitTasks() throws Exception {

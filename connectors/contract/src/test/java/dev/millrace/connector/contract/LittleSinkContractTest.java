@@ -48,6 +48,6 @@ class LittleSinkContractTest extends SinkConnectorContract {
 
     @Override
     protected Duration patience() {
-        return LittleSinkConnector.fault == SinkFault.NONE ? super.patience() : Duration.ofMillis(150);
+        return ContractRun.patience;
     }
 }

@@ -46,6 +46,6 @@ class LittleSourceContractTest extends SourceConnectorContract {
 
     @Override
     protected Duration patience() {
-        return LittleSourceConnector.fault == SourceFault.NONE ? super.patience() : Duration.ofMillis(150);
+        return ContractRun.patience;
     }
 }

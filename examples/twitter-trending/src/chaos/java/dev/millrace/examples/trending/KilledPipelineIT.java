@@ -3,9 +3,7 @@ package dev.millrace.examples.trending;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.millrace.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +48,7 @@ class KilledPipelineIT {
     })
     void is_exact_when_the_server_is_killed(String input) throws Exception {
         Input file = Input.of(input);
-        String bootstrap = "127.0.0.1:" + freePort();
+        String bootstrap = "127.0.0.1:" + FreePorts.next();
         try (var server = server(bootstrap);
                 var run = run(file, "run", "--bootstrap-servers", bootstrap)) {
             run.awaitPrinted(RUN_STARTED, 1);
@@ -68,7 +66,7 @@ class KilledPipelineIT {
     })
     void is_exact_when_the_process_with_the_streams_job_is_killed(String input) throws Exception {
         Input file = Input.of(input);
-        String bootstrap = "127.0.0.1:" + freePort();
+        String bootstrap = "127.0.0.1:" + FreePorts.next();
         try (var server = server(bootstrap);
                 var job = run(file, "job", "--bootstrap-servers", bootstrap, "--only", "trending");
                 var run = run(file, "run", "--bootstrap-servers", bootstrap, "--only", "tweets,trending-table")) {
@@ -87,7 +85,7 @@ class KilledPipelineIT {
     })
     void is_exact_when_the_process_with_everything_in_it_is_killed(String input) throws Exception {
         Input file = Input.of(input);
-        String bootstrap = "127.0.0.1:" + freePort();
+        String bootstrap = "127.0.0.1:" + FreePorts.next();
         try (var run = run(
                 file,
                 "run",
@@ -115,12 +113,6 @@ class KilledPipelineIT {
             Path path = SHARED_DATA.resolve(parts[0]);
             assumeTrue(Files.exists(path), () -> "not here: " + path);
             return new Input(path, parts[1]);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

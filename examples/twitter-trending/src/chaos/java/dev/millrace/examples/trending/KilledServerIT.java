@@ -3,11 +3,10 @@ package dev.millrace.examples.trending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -67,8 +66,8 @@ class KilledServerIT {
     void copies_each_row_of_a_file_into_a_table_once() throws Exception {
         Path file = Files.writeString(folder.resolve("payments.csv"), "id,amount,text\n");
         String url = "jdbc:h2:file:" + folder.resolve("payments");
-        String broker = "127.0.0.1:" + freePort();
-        String rest = "http://127.0.0.1:" + freePort();
+        String broker = "127.0.0.1:" + FreePorts.next();
+        String rest = "http://127.0.0.1:" + FreePorts.next();
         try (var server = new MillraceProcess(
                         HOME,
                         folder.resolve("server.out"),
@@ -100,12 +99,6 @@ class KilledServerIT {
                 server.awaitPrinted(READY, ++starts);
                 System.out.printf("seed %d kill %d: %,d rows, recovered in %,d ms%n", SEED, kill, rows, recoveryMs);
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

@@ -16,17 +16,18 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the shipped pipelines that read no files, with the packaged plugins. */
+@Tag("long")
 class FeedPipelinesIT {
 
     private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
@@ -77,8 +78,7 @@ class FeedPipelinesIT {
         var report = new FutureTask<>(run::run);
         new Thread(report, "pipeline").start();
         try {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> report.isDone() || output.toString().contains("waterwheel"));
+            await().until(() -> report.isDone() || output.toString().contains("waterwheel"));
         } finally {
             run.stop();
             mastodon.stop(0);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,7 @@ class TrendingPipelineIT {
         "fivethirtyeight/twitter-ratio-BarackObama.csv, twitter-ratio",
         "fivethirtyeight/twitter-ratio-realDonaldTrump.csv, twitter-ratio"
     })
+    @Tag("long")
     void counts_real_tweets_exactly(String file, String layout) throws Exception {
         assumeTrue(layout.equals("mayweather") || Boolean.getBoolean("allFiles"), "runs with -DallFiles=true");
         Path input = SHARED_DATA.resolve(file);

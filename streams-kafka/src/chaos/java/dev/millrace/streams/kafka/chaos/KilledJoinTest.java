@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,10 +126,7 @@ class KilledJoinTest {
     }
 
     private String startProcesses(Path folder) throws Exception {
-        int port;
-        try (var socket = new ServerSocket(0)) {
-            port = Integer.getInteger("port", socket.getLocalPort());
-        }
+        int port = Integer.getInteger("port", FreePorts.next());
         String other = System.getProperty("broker");
         processes.add(new ChildProcess(
                 folder.resolve("broker.log"),

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the comparison of {@link RandomTopologiesTest}: its first seeds must notice an operator with a defect. */
 @ExtendWith(QuietKafkaLog.class)
+@Tag("long")
 class BrokenOperatorsTest {
 
     @TempDir

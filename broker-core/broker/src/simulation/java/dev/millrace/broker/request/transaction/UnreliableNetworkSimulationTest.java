@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * scenario here.
  */
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class UnreliableNetworkSimulationTest {
 
     private static final int SEEDS = 120;

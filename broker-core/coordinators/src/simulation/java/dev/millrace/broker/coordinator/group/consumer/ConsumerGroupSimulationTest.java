@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,12 +19,14 @@ final class ConsumerGroupSimulationTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void keeps_the_invariants_and_becomes_stable(long seed) {
         run(seed, false);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void keeps_the_invariants_while_members_change_their_protocol(long seed) {
         run(seed, true);
     }
