@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +25,9 @@ public final class JsonWriter {
         MAP_ENTRIES
     }
 
+    /** The most characters of a text. A short record can have a long one, since 1e99999 is written out. */
+    public static final int LENGTH_MAX = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 1 << 29);
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private final ValueText scalars;
@@ -38,11 +40,11 @@ public final class JsonWriter {
 
     /** Returns the JSON of a record's value, or of a Java value without a schema. */
     public String text(@Nullable Schema schema, @Nullable Object value) throws ValueException {
-        StringWriter text = new StringWriter();
+        BoundedWriter text = new BoundedWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
             write(json, schema, value);
         } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory can't fail", e);
+            throw new ValueException("is too long for the memory as JSON; give Java a larger heap");
         }
         return text.toString();
     }
@@ -141,5 +143,29 @@ public final class JsonWriter {
             writeField(json, name, valueSchema, entry.getValue());
         }
         json.writeEndObject();
+    }
+
+    private static final class BoundedWriter extends Writer {
+
+        private final StringBuilder text = new StringBuilder();
+
+        @Override
+        public void write(char[] characters, int offset, int length) throws IOException {
+            if (length > LENGTH_MAX - text.length()) {
+                throw new IOException("more than " + LENGTH_MAX + " characters");
+            }
+            text.append(characters, offset, length);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
+
+        @Override
+        public String toString() {
+            return text.toString();
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -52,5 +53,13 @@ class JsonWriterTest {
         assertThat(new JsonWriter(ValueText.COMPACT).text(schema, Map.of(0, 7))).isEqualTo("{\"1970-01-01\":7}");
         assertThat(new JsonWriter(ValueText.COMPACT, Option.MAP_ENTRIES).text(schema, Map.of(0, 7)))
                 .isEqualTo("[{\"key\":\"1970-01-01\",\"value\":7}]");
+    }
+
+    @Test
+    void a_short_list_of_huge_numbers_does_not_fill_the_memory() {
+        List<BigDecimal> numbers = Collections.nCopies(100_000, new BigDecimal("1e131000"));
+
+        assertThatThrownBy(() -> new JsonWriter(ValueText.plain(ZoneId.of("UTC"))).text(null, numbers))
+                .hasMessageContaining("is too long for the memory");
     }
 }
