@@ -11,7 +11,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
 
@@ -37,19 +36,7 @@ public final class CsvSinkConnector extends SinkConnector {
 
     @Override
     public Config validate(Map<String, String> settings) {
-        List<ConfigValue> values = CsvSinkConfig.DEFINITION.validate(settings);
-        if (values.stream().allMatch(value -> value.errorMessages().isEmpty())) {
-            try {
-                CsvSinkConfig.check(settings);
-            } catch (SettingException e) {
-                values.stream()
-                        .filter(value -> value.name().equals(e.setting()))
-                        .findFirst()
-                        .orElse(values.get(0))
-                        .addErrorMessage(String.valueOf(e.getMessage()));
-            }
-        }
-        return new Config(values);
+        return SettingException.validate(CsvSinkConfig.DEFINITION, settings, CsvSinkConfig::check);
     }
 
     /**

@@ -31,6 +31,9 @@ public class CsvSourceTask extends SourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(CsvSourceTask.class);
 
+    /** Ends a batch, whatever batch.size allows. */
+    private static final long BATCH_BYTES_MAX = 8 << 20;
+
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** Keeps a stop from closing a file during a poll. */
     private final ReentrantLock reading = new ReentrantLock();
@@ -117,7 +120,8 @@ public class CsvSourceTask extends SourceTask {
         if (current == null) {
             files.lookForMore();
         }
-        while (batch.size() < batchSize && stopped.getCount() > 0) {
+        long batchBytes = 0;
+        while (batch.size() < batchSize && batchBytes < BATCH_BYTES_MAX && stopped.getCount() > 0) {
             FileRecords records = current == null ? files.openNext() : current;
             current = records;
             if (records == null) {
@@ -143,6 +147,7 @@ public class CsvSourceTask extends SourceTask {
                 files.close(records);
             } else {
                 batch.add(record);
+                batchBytes += records.takeRecordBytes();
             }
         }
     }

@@ -9,13 +9,17 @@ import dev.millrace.connector.csv.source.config.SchemaSettings;
 import dev.millrace.connector.csv.source.config.Settings;
 import dev.millrace.connector.csv.source.file.FileLook;
 import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +29,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the fields, types and first records that the connector would make of a file, without a broker. Its arguments are files
@@ -88,8 +92,13 @@ public final class Preview {
         out.println(file + (files.size() == 1 ? "" : ", the first of " + files.size() + " files"));
         FileLook look = FileLook.at(file);
         try (CsvFile opened = CsvFile.open(file, config, null, Map.of());
-                FileRecords records =
-                        new FileRecords(opened, config, KnownFile.unread(file, look.id()), look, () -> "preview")) {
+                FileRecords records = new FileRecords(
+                        opened,
+                        config,
+                        KnownFile.unread(file, look.id()),
+                        look,
+                        () -> "preview",
+                        new ColumnWarnings(out::println))) {
             if (!opened.hasHeader()) {
                 out.println("has no rows");
                 return;
@@ -127,31 +136,28 @@ public final class Preview {
             if (record == null) {
                 return;
             }
-            out.println((record.key() == null ? "" : text(record.key()) + " ") + text(record.value()));
+            out.println((record.key() == null ? "" : text(record.keySchema(), record.key()) + " ")
+                    + text(record.valueSchema(), record.value()));
         }
     }
 
-    private static String text(Object value) {
-        if (!(value instanceof Struct struct)) {
-            return String.valueOf(value);
+    private static String text(Schema schema, @Nullable Object value) {
+        if (value instanceof Struct struct && ValueText.isNested(struct)) {
+            return text(struct);
         }
+        try {
+            return value == null ? "null" : ValueText.plain(ZoneOffset.UTC).of(schema, value);
+        } catch (ValueException e) {
+            return e.getMessage();
+        }
+    }
+
+    private static String text(Struct struct) {
         List<String> fields = new ArrayList<>();
         for (Field field : struct.schema().fields()) {
-            Object fieldValue = struct.get(field);
-            fields.add(field.name() + ": "
-                    + (fieldValue instanceof java.util.Date date ? text(date, field.schema()) : fieldValue));
+            fields.add(field.name() + ": " + text(field.schema(), struct.get(field)));
         }
         return "{" + String.join(", ", fields) + "}";
-    }
-
-    private static String text(java.util.Date date, Schema schema) {
-        String text = date.toInstant().toString();
-        int time = text.indexOf('T');
-        return switch (String.valueOf(schema.name())) {
-            case org.apache.kafka.connect.data.Date.LOGICAL_NAME -> text.substring(0, time);
-            case Time.LOGICAL_NAME -> text.substring(time + 1);
-            default -> text;
-        };
     }
 
     /** Shows how to keep the types, whatever later files have. */

@@ -62,7 +62,6 @@ class ArchitectureTest {
                     "org.apache.kafka.common.config..",
                     "org.apache.kafka.clients.consumer",
                     "org.apache.commons.csv..",
-                    "com.fasterxml.jackson.core..",
                     "org.slf4j..",
                     "org.jspecify..");
 }

@@ -125,7 +125,7 @@ class CsvSourceConnectorTest {
                 input.file.pattern        | (             | not a regular expression
                 malformed.rows            | ignore        | Invalid value ignore
                 malformed.rows.topic      |               | needed with malformed.rows=dead-letter
-                field.at.type             | datetime      | known are string
+                field.at.type             | datetime      | there are string
                 field.at.format           | bogus pattern | neither epoch-ms
                 field.at.colum            | x             | unknown; a field has the settings
                 csv.columns               |               | needed when csv.first.row.as.header is false

@@ -126,7 +126,7 @@ class MovedFromSpooldirTest {
             String array = "{\"type\": \"STRUCT\", \"fieldSchemas\": {\"a\": {\"type\": \"ARRAY\"}}}";
             Map<String, String> problems = Map.of(
                     "{",
-                    "value.schema: no JSON",
+                    "value.schema: is no JSON",
                     "7",
                     "value.schema: the schema is no JSON object",
                     "{\"type\": \"STRING\"}",

@@ -1,9 +1,11 @@
 package dev.millrace.connector.csv.format;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +32,15 @@ public record ColumnNames(List<String> names, int countMin, boolean isNumbered, 
         Set<String> taken = new HashSet<>();
         given.forEach(name -> taken.add(folded(name)));
         Set<String> used = new HashSet<>();
+        Map<String, Integer> lastNumbers = new HashMap<>();
         List<String> names = new ArrayList<>();
         int countMin = 0;
         for (String name : given) {
             if (name.isEmpty()) {
                 String numbered = "column" + (names.size() + 1);
-                names.add(taken.add(folded(numbered)) ? numbered : nextFree(numbered, taken));
+                names.add(taken.add(folded(numbered)) ? numbered : nextFree(numbered, taken, lastNumbers));
             } else {
-                names.add(used.add(name) ? name : nextFree(name, taken));
+                names.add(used.add(name) ? name : nextFree(name, taken, lastNumbers));
                 countMin = names.size();
             }
         }
@@ -74,11 +77,12 @@ public record ColumnNames(List<String> names, int countMin, boolean isNumbered, 
         return found;
     }
 
-    private static String nextFree(String name, Set<String> taken) {
-        int number = 2;
+    private static String nextFree(String name, Set<String> taken, Map<String, Integer> lastNumbers) {
+        int number = lastNumbers.getOrDefault(name, 1) + 1;
         while (!taken.add(folded(name + "_" + number))) {
             number++;
         }
+        lastNumbers.put(name, number);
         return name + "_" + number;
     }
 

@@ -29,6 +29,10 @@ public record CsvDialect(
         public boolean isForSeparators() {
             return this == EMPTY_SEPARATORS || this == BOTH;
         }
+
+        public boolean isForQuotes() {
+            return this == EMPTY_QUOTES || this == BOTH;
+        }
     }
 
     /** Tolerated deviations from the format. */
@@ -42,7 +46,9 @@ public record CsvDialect(
         /** Separators split the row in quotes too, and quotes around a column are dropped. */
         SPLIT_QUOTED_TEXT,
         /** The carriage return at the end of a row belongs to its last column. */
-        KEEP_CARRIAGE_RETURN
+        KEEP_CARRIAGE_RETURN,
+        /** The apostrophe that guards a formula is dropped. */
+        RESTORE_FORMULAS
     }
 
     /** Comma, double quotes, UTF-8. */
@@ -108,20 +114,16 @@ public record CsvDialect(
         return leniencies.contains(Leniency.SPLIT_QUOTED_TEXT) ? NONE : quote;
     }
 
+    /** Returns the format for a parser. It reads an empty column as null, unless that has quotes. */
     public CSVFormat format() {
-        CSVFormat.Builder format = CSVFormat.RFC4180
+        return CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(separator)
                 .setQuote(protectingQuote() == NONE ? null : (char) quote)
                 .setEscape(escape == NONE ? null : (char) escape)
                 .setIgnoreSurroundingSpaces(ignoresBlanks())
-                .setIgnoreEmptyLines(false);
-        switch (nulls) {
-            case NEITHER -> {}
-            // In this mode the parser distinguishes an empty column from a quoted empty one.
-            case EMPTY_SEPARATORS, EMPTY_QUOTES -> format.setQuoteMode(QuoteMode.ALL_NON_NULL);
-            case BOTH -> format.setNullString("");
-        }
-        return format.get();
+                .setIgnoreEmptyLines(false)
+                .setQuoteMode(QuoteMode.ALL_NON_NULL)
+                .get();
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.sink.row.FileNameTemplate;
 import dev.millrace.connector.csv.sink.row.RecordColumns;
 import dev.millrace.connector.csv.sink.row.RowFormat;
+import dev.millrace.connector.csv.sink.row.RowPrinter;
 import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -103,6 +104,9 @@ public final class CsvSinkConfig {
         if (nullText.chars()
                 .anyMatch(c -> c == dialect.separator() || c == dialect.quote() || c == '\n' || c == '\r')) {
             throw new SettingException(Settings.NULL_VALUE, "must be without separators, quotes and line ends");
+        }
+        if (!RowPrinter.survives(nullText, dialect.charset())) {
+            throw new SettingException(Settings.NULL_VALUE, "has a character that " + dialect.charset() + " lacks");
         }
         return new RowFormat(
                 dialect.separator(),

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.sink;
 
+import dev.millrace.connector.csv.sink.row.RowPrinter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +33,9 @@ public final class CsvSinkTask extends SinkTask {
     private final FileCreator.Opener opener;
     private final String owner = UUID.randomUUID().toString();
     private final Map<TopicPartition, PartitionFiles> partitions = new HashMap<>();
+    private final MemoryLimit memory = new MemoryLimit();
     private @Nullable CsvSinkConfig config;
+    private @Nullable RowPrinter printer;
 
     public CsvSinkTask() {
         this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), FileCreator.Opener.DISK);
@@ -58,6 +61,7 @@ public final class CsvSinkTask extends SinkTask {
             throw DiskProblem.explain(e, started.output());
         }
         config = started;
+        printer = new RowPrinter(started.rowFormat(), LOG::warn);
     }
 
     @Override
@@ -65,7 +69,8 @@ public final class CsvSinkTask extends SinkTask {
         CsvSinkConfig started = Objects.requireNonNull(config, "the task is not started");
         RefusedRecords refused = new RefusedRecords(context.errantRecordReporter());
         for (TopicPartition partition : assigned) {
-            PartitionFiles files = new PartitionFiles(started, partition, owner, refused, clockMs, opener);
+            PartitionFiles files = new PartitionFiles(
+                    started, partition, owner, refused, Objects.requireNonNull(printer), clockMs, opener);
             long readFrom;
             try {
                 readFrom = files.open();
@@ -84,7 +89,8 @@ public final class CsvSinkTask extends SinkTask {
     public void put(Collection<SinkRecord> records) {
         try {
             for (SinkRecord record : records) {
-                files(record).add(record);
+                memory.enforce(partitions.values());
+                memory.onTaken(files(record).add(record));
             }
             long waitMs = Long.MAX_VALUE;
             for (PartitionFiles files : partitions.values()) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 final class FileBuffer extends OutputStream {
 
-    private byte[] bytes = new byte[8192];
+    private byte[] bytes = new byte[0];
     private int start;
     private int end;
     private long total;
@@ -52,5 +52,11 @@ final class FileBuffer extends OutputStream {
         }
         start = 0;
         end = 0;
+    }
+
+    /** Drains the buffer and gives up its memory. */
+    void releaseTo(WritableByteChannel channel) throws IOException {
+        drainTo(channel);
+        bytes = new byte[0];
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class OutputFile {
 
     private static final int BUFFER_BYTES = 64 * 1024;
+    private static final int COMPRESSOR_BUFFER_BYTES = 8 * 1024;
 
     private final Manifest.Move move;
     private final int columnCount;
@@ -32,7 +33,7 @@ final class OutputFile {
         this.columnCount = columnCount;
         this.createdMs = createdMs;
         this.channel = channel;
-        this.contents = compresses ? new GZIPOutputStream(buffer, BUFFER_BYTES) : buffer;
+        this.contents = compresses ? new GZIPOutputStream(buffer, COMPRESSOR_BUFFER_BYTES) : buffer;
     }
 
     Manifest.Move move() {
@@ -71,6 +72,11 @@ final class OutputFile {
         }
         contents.write(row);
         records++;
+    }
+
+    /** Writes the buffered rows, and releases their memory. Can be repeated after a failure. */
+    void releaseBuffer() throws IOException {
+        buffer.releaseTo(channel);
     }
 
     /**

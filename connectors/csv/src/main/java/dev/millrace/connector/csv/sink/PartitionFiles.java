@@ -31,7 +31,12 @@ final class PartitionFiles {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
 
     private static final int OPEN_FILES_MAX = 100;
-    private static final int KNOWN_COLUMNS_MAX = 1000;
+
+    /** The charge for an open file, which also takes a descriptor and a compressor outside the heap. */
+    private static final int FILE_BYTES = 32 << 10;
+
+    /** The memory of a group's entry without its columns. */
+    private static final int GROUP_BYTES = 1 << 10;
     /** Records without a row that may be read again after a restart, before their offset is stored. */
     private static final long READ_AGAIN_MAX = 100_000;
 
@@ -50,6 +55,11 @@ final class PartitionFiles {
     private final Map<String, OutputFile> open = new LinkedHashMap<>();
 
     private final Map<String, Columns> columns = new HashMap<>();
+    private long columnBytes;
+
+    /** The size of all rows so far. */
+    private long rowBytes;
+
     private Manifest manifest = Manifest.EMPTY;
     private boolean isClaimed;
     private boolean isFirst = true;
@@ -71,6 +81,7 @@ final class PartitionFiles {
             TopicPartition partition,
             String owner,
             RefusedRecords refused,
+            RowPrinter printer,
             LongSupplier clockMs,
             FileCreator.Opener opener) {
         this.config = config;
@@ -79,7 +90,7 @@ final class PartitionFiles {
         this.refused = refused;
         this.clockMs = clockMs;
         this.limits = config.rollLimits();
-        this.printer = new RowPrinter(config.rowFormat());
+        this.printer = printer;
         this.manifests = new ManifestFile(config.output(), config.connector(), partition);
         this.creator = new FileCreator(config, manifests, printer, opener);
     }
@@ -112,8 +123,8 @@ final class PartitionFiles {
         }
     }
 
-    /** Takes a record: writes it, sets it aside, or skips it when it is known. */
-    void add(SinkRecord record) throws IOException {
+    /** Takes a record: writes it, sets it aside, or skips it when it is known. Returns the memory that this has taken. */
+    long add(SinkRecord record) throws IOException {
         claim();
         if (isFinishing) {
             finish();
@@ -123,8 +134,9 @@ final class PartitionFiles {
             isFirst = false;
         }
         if (record.originalKafkaOffset() < next) {
-            return;
+            return 0;
         }
+        long bytesBefore = heldBytes() + rowBytes;
         OutputFile file = null;
         try {
             file = write(record);
@@ -133,9 +145,11 @@ final class PartitionFiles {
         }
         next = record.originalKafkaOffset() + 1;
         lastTimestamp = record.timestamp();
+        long takenBytes = Math.max(0, heldBytes() + rowBytes - bytesBefore);
         if (file != null && limits.isFull(file)) {
             finish();
         }
+        return takenBytes;
     }
 
     /** A deleted and recreated topic has other records at the known offsets. Skipping them would lose them silently. */
@@ -158,21 +172,22 @@ final class PartitionFiles {
             }
             return null;
         }
-        if (open.isEmpty() && columns.size() > KNOWN_COLUMNS_MAX) {
-            columns.clear();
-        }
         String group = group(record);
         Columns known = columns.computeIfAbsent(group, name -> new Columns());
         int knownCount = known.count();
+        long knownBytes = known.bytes();
         try {
             config.recordColumns().read(record, known, row);
             byte[] text = printer.row(row);
             OutputFile file = fileFor(group, record, known);
             file.write(text);
+            rowBytes += text.length;
             return file;
         } catch (RecordException e) {
             known.shrinkTo(knownCount);
             throw e;
+        } finally {
+            columnBytes += known.bytes() - knownBytes;
         }
     }
 
@@ -211,6 +226,25 @@ final class PartitionFiles {
         }
         finish();
         return Long.MAX_VALUE;
+    }
+
+    /** Estimates the memory of the open files without their buffers, and of the known columns. */
+    long heldBytes() {
+        return (long) open.size() * FILE_BYTES + (long) columns.size() * GROUP_BYTES + columnBytes;
+    }
+
+    void releaseBuffers() throws IOException {
+        row.clear();
+        for (OutputFile file : open.values()) {
+            file.releaseBuffer();
+        }
+    }
+
+    /** Finishes the open files, and forgets their columns. */
+    void releaseAll() throws IOException {
+        finishOpen();
+        columns.clear();
+        columnBytes = 0;
     }
 
     /** Finishes the open files, whatever their age. */

@@ -10,18 +10,21 @@ import dev.millrace.connector.csv.source.row.TypeSearch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the types of a file's columns in its first rows. */
-final class ColumnTypes {
+/**
+ * The types that a file's columns have in its first rows.
+ *
+ * @param numberSettings for each column of text that has numbers in another format, the settings that read them
+ */
+record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numberSettings) {
 
     /** Enough for rare values, and read in some milliseconds. */
     private static final int SAMPLE_ROWS_MAX = 10_000;
 
     private static final int SAMPLE_BYTES_MAX = 1 << 20;
-
-    private ColumnTypes() {}
 
     /**
      * Finds the types.
@@ -29,7 +32,7 @@ final class ColumnTypes {
      * @param reader at the first row of values
      * @param earlier types of columns in files that were read before, which a topic's schema should keep
      */
-    static Map<String, FoundType> find(
+    static ColumnTypes find(
             RowReader reader,
             boolean endIsFinal,
             ColumnNames columns,
@@ -49,12 +52,17 @@ final class ColumnTypes {
         }
         NumberSymbols symbols = config.numberSymbols();
         Map<String, FoundType> types = new HashMap<>();
+        Map<String, List<String>> numberSettings = new LinkedHashMap<>();
         for (int i = 0; i < values.size(); i++) {
             String name = columns.names().get(i);
             FoundType known = earlier.get(name);
             types.put(name, known == null ? TypeSearch.find(name, values.get(i), symbols) : known);
+            List<String> settings = known == null ? TypeSearch.numberSettings(name, values.get(i)) : List.of();
+            if (!settings.isEmpty() && config.leavesNumbersOpen(name)) {
+                numberSettings.put(name, settings);
+            }
         }
-        return types;
+        return new ColumnTypes(types, numberSettings);
     }
 
     private static void add(String[] row, CsvSourceConfig config, List<List<String>> values) {

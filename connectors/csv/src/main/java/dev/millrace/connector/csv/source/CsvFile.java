@@ -4,6 +4,7 @@ import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.file.FileBytes;
 import dev.millrace.connector.csv.source.file.FileHead;
 import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
@@ -120,11 +121,12 @@ public final class CsvFile implements Closeable {
         }
     }
 
-    /** Logs in one line what was detected in the file. */
-    void logFindings() {
+    /** Logs what was detected in the file. */
+    void logFindings(ColumnWarnings warnings) {
         if (table == null || rows > 0) {
             return;
         }
+        table.numberSettings().forEach(warnings::onNumbersAsText);
         boolean isPlain = table.start()
                 .withTypes(Map.of())
                 .equals(config.tableSearch(table.dialect().charset()).goOn(TableStart.PLAIN));
@@ -145,6 +147,16 @@ public final class CsvFile implements Closeable {
                     "types found: file={} types={}",
                     path,
                     new TreeMap<>(table.start().types()));
+        }
+    }
+
+    /** Warns of the columns in which the rows that were read seem to distinguish null from empty text. */
+    void checkEmptyCells(ColumnWarnings warnings) {
+        if (reader != null) {
+            reader.mixedEmptyColumns().stream()
+                    .filter(shape()::canBeEmpty)
+                    .forEach(column ->
+                            warnings.onMixedEmptyCells(table().columns().names().get(column)));
         }
     }
 

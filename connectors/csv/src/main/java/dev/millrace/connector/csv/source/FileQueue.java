@@ -7,6 +7,7 @@ import dev.millrace.connector.csv.source.file.FileLook;
 import dev.millrace.connector.csv.source.offset.Delivery;
 import dev.millrace.connector.csv.source.offset.KnownFile;
 import dev.millrace.connector.csv.source.offset.KnownFiles;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ public final class FileQueue {
     private final FileRegister register;
     private final FinishedFiles finished;
 
+    private final ColumnWarnings warnings = new ColumnWarnings(LOG::warn);
     private final Queue<KnownFile> waiting = new ArrayDeque<>();
     /** The types of columns, which are kept from file to file. */
     private final Map<String, FoundType> types = new HashMap<>();
@@ -135,7 +137,7 @@ public final class FileQueue {
                 }
                 CsvFile opened = CsvFile.open(file.path(), config, file.position(), types);
                 types.putAll(opened.types());
-                return new FileRecords(opened, config, file, look, store::newName);
+                return new FileRecords(opened, config, file, look, store::newName, warnings);
             } catch (NoSuchFileException e) {
                 if (!config.follow()) {
                     throw new ConnectException(

@@ -9,6 +9,7 @@ import dev.millrace.connector.csv.source.offset.Delivery;
 import dev.millrace.connector.csv.source.offset.FilePosition;
 import dev.millrace.connector.csv.source.offset.KnownFile;
 import dev.millrace.connector.csv.source.offset.RecordOffset;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.MalformedRowException;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowShape;
@@ -44,6 +45,7 @@ public final class FileRecords implements Closeable {
     private final CsvSourceConfig config;
     private final FileLook look;
     private final Supplier<String> newName;
+    private final ColumnWarnings warnings;
     /** The name of the source partition; empty until there is a record. */
     private String name;
 
@@ -58,6 +60,8 @@ public final class FileRecords implements Closeable {
     /** Malformed rows that were left out, also by earlier tasks. */
     private long skipped;
 
+    private long recordBytes;
+
     private final @Nullable Delivery delivery;
     private final @Nullable FileMetadata metadata;
     private final ProcessingFlag flag;
@@ -69,7 +73,13 @@ public final class FileRecords implements Closeable {
      * @param look the file at that time
      * @param newName returns the name of a new source partition
      */
-    public FileRecords(CsvFile file, CsvSourceConfig config, KnownFile known, FileLook look, Supplier<String> newName)
+    public FileRecords(
+            CsvFile file,
+            CsvSourceConfig config,
+            KnownFile known,
+            FileLook look,
+            Supplier<String> newName,
+            ColumnWarnings warnings)
             throws IOException {
         this.file = file;
         this.config = config;
@@ -79,9 +89,10 @@ public final class FileRecords implements Closeable {
         this.metadata = config.hasMetadataHeaders() ? new FileMetadata(look) : null;
         this.flag = new ProcessingFlag(look.path(), config.processingExtension());
         this.newName = newName;
+        this.warnings = warnings;
         this.name = known.name();
         this.partition = FilePosition.partition(name);
-        file.logFindings();
+        file.logFindings(warnings);
     }
 
     /**
@@ -125,6 +136,13 @@ public final class FileRecords implements Closeable {
         }
     }
 
+    /** Returns the estimated memory of the records that were made since the last call. */
+    public long takeRecordBytes() {
+        long bytes = recordBytes;
+        recordBytes = 0;
+        return bytes;
+    }
+
     public Path path() {
         return look.path();
     }
@@ -152,8 +170,9 @@ public final class FileRecords implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (skipped > SKIPPED_LOGGED_MAX) {
-            LOG.warn("malformed rows left out: file={} count={}", file.path(), skipped);
+        file.checkEmptyCells(warnings);
+        if (skipped > 1 && file.endIsFinal()) {
+            LOG.warn("{} malformed rows of {} were left out", skipped, file.path());
         }
         try (flag) {
             file.close();
@@ -180,6 +199,7 @@ public final class FileRecords implements Closeable {
             }
             SourceRecord record = record(row);
             if (record != null) {
+                recordBytes += file.shape().recordBytes(row);
                 return record;
             }
         }
@@ -190,7 +210,7 @@ public final class FileRecords implements Closeable {
         if (row instanceof Row.Parsed parsed) {
             try {
                 RowShape shape = file.shape();
-                Struct value = shape.value(parsed.columns());
+                Struct value = shape.value(parsed.columns(), warnings);
                 return new SourceRecord(
                         partition(),
                         offset(false),
@@ -227,8 +247,14 @@ public final class FileRecords implements Closeable {
                 throw new ConnectException(file.path() + ":" + row.line() + ": malformed row at byte " + row.offset()
                         + ": " + explanation + "; correct it, or set malformed.rows to skip or dead-letter");
             case SKIP -> {
-                if (++skipped <= SKIPPED_LOGGED_MAX) {
+                if (++skipped == 1) {
                     LOG.warn(
+                            "Malformed rows of {} are left out, first line {} ({}); malformed.rows=dead-letter keeps such rows",
+                            file.path(),
+                            row.line(),
+                            reason);
+                } else if (skipped <= SKIPPED_LOGGED_MAX) {
+                    LOG.info(
                             "malformed row left out: file={} line={} offset={} reason={}",
                             file.path(),
                             row.line(),

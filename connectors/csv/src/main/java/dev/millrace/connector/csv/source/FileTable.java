@@ -15,6 +15,7 @@ import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start the detected start of the table, stored while the file is read
  * @param dialect with the file's charset and separator
+ * @param numberSettings see {@link ColumnTypes}
  * @param valuesOffset position in the file after the header
  * @param linesBefore physical lines up to there
  */
@@ -32,8 +34,12 @@ record FileTable(
         CsvDialect dialect,
         ColumnNames columns,
         RowShape shape,
+        Map<String, List<String>> numberSettings,
         long valuesOffset,
         long linesBefore) {
+
+    /** Four times as many as a spreadsheet has. Each one takes memory in every record, however short the row. */
+    private static final int COLUMNS_MAX = 65_536;
 
     /**
      * Reads a file up to its first row of values.
@@ -85,6 +91,10 @@ record FileTable(
                 throw new ConnectException(path + ":" + first.line() + ": the header can't be read: "
                         + ((Row.Malformed) first).reason() + "; see the csv.* settings");
             }
+            if (parsed.columns().length > COLUMNS_MAX) {
+                throw new ConnectException(path + ":" + first.line() + ": the first row has more than " + COLUMNS_MAX
+                        + " columns; check the file's line ends and csv.separator.char");
+            }
             boolean isHeader = config.header().isHeader(parsed.columns());
             columns = config.header().names(parsed.columns(), isHeader);
             if (isHeader) {
@@ -94,15 +104,18 @@ record FileTable(
         } else {
             columns = config.header().names(null, false);
         }
+        Map<String, List<String>> numberSettings = Map.of();
         if (!config.findsTypes()) {
             start = start.withTypes(Map.of());
         } else if (start.types().isEmpty()) {
             RowReader sample = rows(bytes, config, dialect, offset, linesBefore);
-            start = start.withTypes(ColumnTypes.find(sample, endIsFinal, columns, config, earlierTypes));
+            ColumnTypes found = ColumnTypes.find(sample, endIsFinal, columns, config, earlierTypes);
+            start = start.withTypes(found.types());
+            numberSettings = found.numberSettings();
         }
         try {
             RowShape shape = config.shape(columns, start.types());
-            return new FileTable(start, dialect, columns, shape, offset, linesBefore);
+            return new FileTable(start, dialect, columns, shape, numberSettings, offset, linesBefore);
         } catch (SettingException e) {
             throw new SettingException(e.setting(), path + ": " + e.reason());
         }

@@ -3,6 +3,9 @@ package dev.millrace.connector.csv.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.csv.CsvSourceTask;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.TypeNames;
+import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -76,7 +80,7 @@ class RoundTripTest {
     }
 
     @Property(tries = 250)
-    void returns_any_text_with_default_settings(@ForAll("texts") List<List<String>> rows) throws Exception {
+    void returns_any_text(@ForAll("texts") List<List<String>> rows, @ForAll boolean keepsFormulas) throws Exception {
         SchemaBuilder schema = SchemaBuilder.struct();
         for (int i = 0; i < rows.get(0).size(); i++) {
             schema.field("column" + i, Schema.STRING_SCHEMA);
@@ -90,8 +94,10 @@ class RoundTripTest {
             }
             structs.add(struct);
         }
-        write(structs, "csv.keep.formulas", "true");
-        assertThat(values(read())).isEqualTo(rows);
+        write(structs, "csv.keep.formulas", String.valueOf(keepsFormulas));
+
+        assertThat(values(read("csv.restore.formulas", String.valueOf(!keepsFormulas))))
+                .isEqualTo(rows);
     }
 
     @Provide
@@ -128,6 +134,61 @@ class RoundTripTest {
                 "field.at.type", "timestamp",
                 "csv.null.field.indicator", "EMPTY_SEPARATORS");
         assertThat(values(read)).isEqualTo(values(rows));
+    }
+
+    /** For each type, the JSON of a list with its extremes. */
+    private static final Map<String, String> EXTREMES = Map.ofEntries(
+            Map.entry("string", """
+                    ["", " ", "=1", "'=1", "''", "-Infinity", "\\u0000", "😀"]"""),
+            Map.entry("int64", "[-9223372036854775808, 9223372036854775807]"),
+            Map.entry("float32", "[\"NaN\", \"-Infinity\", -0.0, 1.4E-45, 3.4028235E38, 9.8]"),
+            Map.entry("float64", "[\"NaN\", \"Infinity\", -0.0, 4.9E-324, 1.7976931348623157E308, 2e23]"),
+            Map.entry("decimal(2)", "[-0.01, 123456789012345678901234567890.12]"),
+            Map.entry("decimal", "[-1.50, 0." + "3".repeat(900) + "]"),
+            Map.entry("date", "[\"0000-01-01\", \"-4713-11-24\", \"+5874897-12-31\"]"),
+            Map.entry("time", "[\"00:00\", \"23:59:59.999\"]"),
+            Map.entry("time(9)", "[\"23:59:59.999999999\"]"),
+            Map.entry(
+                    "timestamp",
+                    "[\"0001-01-01T00:00:00Z\", \"2024-11-03T06:30:00Z\", \"+294276-12-31T23:59:59.999Z\"]"),
+            Map.entry("timestamp(6)", "[\"-infinity\", \"1969-12-31T23:59:59.999999Z\"]"),
+            Map.entry("timestamp(9)", "[\"1677-09-21T00:12:43.145224192Z\", \"2262-04-11T23:47:16.854775807Z\"]"),
+            Map.entry("local_timestamp(6)", "[\"2024-03-10T02:30:00.000001\"]"),
+            Map.entry("duration", "[\"PT-0.000001S\", \"PT2400H\"]"),
+            Map.entry("bytes", "[\"\", \"AP8=\", \"+w==\"]"),
+            Map.entry("json", "[\" {\\\"a\\\": [1.50]} \", \"null\", \"-1\"]"));
+
+    @Provide
+    Arbitrary<String> types() {
+        return Arbitraries.of(new TreeSet<>(EXTREMES.keySet()));
+    }
+
+    @Property
+    void returns_the_extremes_of_each_type_alone_and_in_lists(@ForAll("types") String type) throws Exception {
+        Schema list = TypeNames.builder("[" + type + "]").optional().build();
+        Schema schema = SchemaBuilder.struct()
+                .field("all", list)
+                .field("one", list.valueSchema())
+                .build();
+        List<Object> extremes = new ArrayList<>((List<?>) ConnectValues.toConnect(list, EXTREMES.get(type)));
+        extremes.add(null);
+        List<Struct> rows = extremes.stream()
+                .map(value -> new Struct(schema).put("all", extremes).put("one", value))
+                .toList();
+
+        write(rows, "timezone", "America/New_York");
+        List<Struct> read = read(
+                "field.all.type",
+                "[" + type + "]",
+                "field.one.type",
+                type,
+                "csv.null.field.indicator",
+                "EMPTY_SEPARATORS",
+                "csv.restore.formulas",
+                "true");
+
+        assertThat(read.get(0).schema()).isEqualTo(schema);
+        assertThat(ValueText.COMPACT.of(null, read)).isEqualTo(ValueText.COMPACT.of(null, rows));
     }
 
     private void write(List<Struct> values, String... settings) {

@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.sink.row;
 
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,6 +14,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -103,12 +107,22 @@ public final class FileNameTemplate {
             return timestamp(value);
         }
         if (name.equals("field") && "name".equals(key) && !value.isEmpty()) {
-            return (record, startOffset) -> {
-                Fields.Typed field = Fields.find(record.value(), value);
-                return PathSegment.of(String.valueOf(field == null ? null : field.value()));
-            };
+            return field(value);
         }
         throw new IllegalArgumentException(variable.group() + " is unknown; there are " + VARIABLES);
+    }
+
+    private Part field(String name) {
+        ValueText text = ValueText.plain(zone);
+        return (record, startOffset) -> {
+            SchemaAndValue field = Fields.find(record.value(), name);
+            try {
+                return PathSegment.of(
+                        field == null || field.value() == null ? "null" : text.of(field.schema(), field.value()));
+            } catch (ValueException e) {
+                throw new RecordException(name, e);
+            }
+        };
     }
 
     private Part timestamp(String unit) {

@@ -1,11 +1,18 @@
 package dev.millrace.connector.csv.sink.row;
 
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import dev.millrace.connector.values.ValueType;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.header.Header;
@@ -36,9 +43,9 @@ public final class RecordColumns {
      * @throws IllegalArgumentException for an unknown part
      */
     public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens) {
-        this.valueFields = List.copyOf(valueFields);
+        this.valueFields = valueFields.stream().distinct().toList();
         this.flattens = flattens;
-        partNames.forEach(name -> parts.add(part(name)));
+        partNames.stream().distinct().forEach(name -> parts.add(part(name)));
     }
 
     private Part part(String name) {
@@ -70,6 +77,7 @@ public final class RecordColumns {
         into.begin(columns);
         for (Part part : parts) {
             part.read(record, into);
+            into.endPart();
         }
         if (columns.count() == 0) {
             throw new RecordException("the record has no fields");
@@ -80,10 +88,10 @@ public final class RecordColumns {
         Object value = record.value();
         if (!valueFields.isEmpty()) {
             for (String name : valueFields) {
-                Fields.Typed field = Fields.find(value, name);
+                SchemaAndValue field = Fields.find(value, name);
                 row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
             }
-        } else if (value instanceof Struct || value instanceof Map) {
+        } else if (hasFields(value)) {
             readFields("", record.valueSchema(), value, row);
         } else if (value != null) {
             row.put("value", record.valueSchema(), value);
@@ -92,7 +100,7 @@ public final class RecordColumns {
 
     private void readKey(SinkRecord record, Row row) throws RecordException {
         Object key = record.key();
-        if (key instanceof Struct || key instanceof Map) {
+        if (hasFields(key)) {
             readFields("key.", record.keySchema(), key, row);
         } else {
             row.put("key", record.keySchema(), key);
@@ -102,9 +110,10 @@ public final class RecordColumns {
     private void readFields(String prefix, @Nullable Schema schema, @Nullable Object fields, Row row)
             throws RecordException {
         if (fields instanceof Map<?, ?> map) {
+            Schema keySchema = schema == null ? null : schema.keySchema();
             Schema valueSchema = schema == null ? null : schema.valueSchema();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                readField(prefix + entry.getKey(), valueSchema, entry.getValue(), row);
+                readField(prefix + name(keySchema, entry.getKey()), valueSchema, entry.getValue(), row);
             }
             return;
         }
@@ -121,9 +130,8 @@ public final class RecordColumns {
     private void readField(String name, @Nullable Schema schema, @Nullable Object value, Row row)
             throws RecordException {
         // A missing struct has the same columns as a present one.
-        boolean isNested = value == null
-                ? schema != null && schema.type() == Schema.Type.STRUCT
-                : value instanceof Struct || value instanceof Map;
+        boolean isNested =
+                value == null ? schema != null && ValueType.of(schema) == ValueType.STRUCT : hasFields(value);
         if (flattens && isNested) {
             readFields(name + ".", schema, value, row);
         } else {
@@ -131,14 +139,31 @@ public final class RecordColumns {
         }
     }
 
+    private static boolean hasFields(@Nullable Object value) {
+        return ValueText.isNested(value) && !(value instanceof Collection);
+    }
+
+    private static String name(@Nullable Schema schema, @Nullable Object key) throws RecordException {
+        try {
+            return key == null ? "null" : ValueText.COMPACT.of(schema, key);
+        } catch (ValueException e) {
+            throw new RecordException("a key of a map " + e.reason());
+        }
+    }
+
     /** Returns the headers by name. One that is repeated becomes a list. */
-    private static @Nullable Map<String, @Nullable Object> headers(SinkRecord record) {
+    private static @Nullable Map<String, @Nullable Object> headers(SinkRecord record) throws RecordException {
         if (record.headers().isEmpty()) {
             return null;
         }
         Map<String, List<@Nullable Object>> values = new LinkedHashMap<>();
         for (Header header : record.headers()) {
-            values.computeIfAbsent(header.key(), name -> new ArrayList<>()).add(header.value());
+            try {
+                values.computeIfAbsent(header.key(), name -> new ArrayList<>())
+                        .add(ConnectValues.toJava(header.schema(), header.value()));
+            } catch (ValueException e) {
+                throw new RecordException(HEADER_PREFIX + header.key(), e);
+            }
         }
         Map<String, @Nullable Object> headers = new LinkedHashMap<>();
         values.forEach((name, all) -> headers.put(name, all.size() == 1 ? all.get(0) : all));

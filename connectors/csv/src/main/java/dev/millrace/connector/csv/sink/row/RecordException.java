@@ -1,5 +1,7 @@
 package dev.millrace.connector.csv.sink.row;
 
+import dev.millrace.connector.values.ValueException;
+
 /** A record that can't be written. The task sets it aside or fails. */
 public final class RecordException extends Exception {
 
@@ -8,6 +10,10 @@ public final class RecordException extends Exception {
     public RecordException(String reason) {
         super(reason, null, false, false);
         this.reason = reason;
+    }
+
+    RecordException(String column, ValueException cause) {
+        this(cause.in(column).getMessage());
     }
 
     public String reason() {

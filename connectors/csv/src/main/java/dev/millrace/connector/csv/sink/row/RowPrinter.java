@@ -3,8 +3,19 @@ package dev.millrace.connector.csv.sink.row;
 import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.format.Formulas;
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
-import java.nio.charset.CharsetEncoder;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import dev.millrace.connector.values.ValueType;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.data.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes rows as RFC 4180 describes them. Unlike Commons CSV's printer, it distinguishes null from empty text: empty text has
@@ -16,20 +27,36 @@ public final class RowPrinter {
     private static final String SEPARATORS = ",;\t|";
 
     private static final int ASCII = 128;
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    /** A longer buffer is released after its row. */
+    private static final int KEPT_LENGTH_MAX = 1 << 20;
+
+    private static final int WARNINGS_MAX = 100;
+
+    private enum Kind {
+        TEXT,
+        NUMBER,
+        /** Times, bytes and JSON, whose forms have nothing that a spreadsheet could run. */
+        OTHER
+    }
 
     private final RowFormat format;
     private final ValueText values;
-    private final CharsetEncoder encoder;
+    private final Consumer<String> warnings;
+    private final Set<List<String>> warned = new HashSet<>();
+
     /** Characters above may be missing in the charset; in Unicode, only halves of surrogate pairs are. */
     private final int encodableMax;
 
     private final boolean[] needsQuotes = new boolean[ASCII];
-    private final StringBuilder text = new StringBuilder();
+    private StringBuilder text = new StringBuilder();
 
-    public RowPrinter(RowFormat format) {
+    /** @param warnings takes one line for each column and cause, when cells will not be read as their values were */
+    public RowPrinter(RowFormat format, Consumer<String> warnings) {
         this.format = format;
-        this.values = new ValueText(format.zone());
-        this.encoder = format.charset().newEncoder();
+        this.values = ValueText.plain(format.zone());
+        this.warnings = warnings;
         this.encodableMax = format.charset().name().startsWith("UTF-") ? Character.MIN_SURROGATE - 1 : ASCII - 1;
         for (char c : (SEPARATORS + "\r\n" + format.separator() + format.quote()).toCharArray()) {
             needsQuotes[c] = true;
@@ -42,7 +69,11 @@ public final class RowPrinter {
         List<String> names = ColumnNames.of(columns.names()).names();
         for (int i = 0; i < names.size(); i++) {
             separate(i);
-            appendText(names.get(i), false, names.get(i));
+            try {
+                appendCell(names.get(i), Kind.TEXT, names.get(i));
+            } catch (ValueException e) {
+                throw new RecordException(names.get(i), e);
+            }
         }
         return encoded();
     }
@@ -50,25 +81,21 @@ public final class RowPrinter {
     /** Returns a row with its line end. */
     public byte[] row(Row row) throws RecordException {
         text.setLength(0);
-        int count = row.columns().count();
-        for (int i = 0; i < count; i++) {
+        List<String> names = row.columns().names();
+        for (int i = 0; i < names.size(); i++) {
             separate(i);
-            Object value = row.value(i);
-            if (value == null) {
-                text.append(format.nullText());
-            } else if (value instanceof String string) {
-                appendText(string, false, row.columns().names().get(i));
-            } else {
-                boolean isNumber = value instanceof Number;
-                appendText(
-                        values.of(row.schema(i), value),
-                        isNumber,
-                        row.columns().names().get(i));
+            try {
+                appendValue(row.schema(i), row.value(i), names.get(i));
+            } catch (ValueException e) {
+                throw new RecordException(names.get(i), e);
             }
         }
-        if (text.length() == count - 1) {
+        if (text.length() == names.size() - 1) {
             // Readers ignore lines without any text.
             text.insert(0, format.quote()).insert(0, format.quote());
+            warnOnce(
+                    names.get(0),
+                    "is written as empty text in rows that have only nulls; csv.null.value=\\N keeps null");
         }
         return encoded();
     }
@@ -80,16 +107,57 @@ public final class RowPrinter {
     }
 
     private byte[] encoded() {
-        return text.append(format.lineEnd()).toString().getBytes(format.charset());
+        String row = text.append(format.lineEnd()).toString();
+        if (text.capacity() > KEPT_LENGTH_MAX) {
+            text = new StringBuilder();
+        }
+        return row.getBytes(format.charset());
     }
 
-    private void appendText(String cell, boolean isNumber, String column) throws RecordException {
+    private void appendValue(@Nullable Schema schema, @Nullable Object value, String column) throws ValueException {
+        if (value == null) {
+            text.append(format.nullText());
+            return;
+        }
+        Kind kind = kind(schema, value);
+        if (kind != Kind.NUMBER) {
+            Placeholders.requireNone(value);
+        }
+        String cell = values.of(schema, value);
+        if (cell.length() > JsonWriter.LENGTH_MAX - text.length()) {
+            throw new ValueException("makes its row too long for the memory; give Java a larger heap");
+        }
+        if (!cell.isEmpty() && cell.equals(format.nullText())) {
+            // Null as 0 or NaN is a choice to treat both alike.
+            if (kind != Kind.NUMBER) {
+                throw new ValueException("has the text that stands for null; set another csv.null.value");
+            }
+            warnOnce(column, "has the number that stands for null; another csv.null.value keeps them apart");
+        }
+        appendCell(cell, kind, column);
+    }
+
+    private static Kind kind(@Nullable Schema schema, Object value) {
+        if (value instanceof String) {
+            return Kind.TEXT;
+        }
+        if (schema == null || schema.name() == null) {
+            return value instanceof Number ? Kind.NUMBER : Kind.OTHER;
+        }
+        return switch (ValueType.of(schema)) {
+            case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL -> Kind.NUMBER;
+            default -> Kind.OTHER;
+        };
+    }
+
+    private void appendCell(String cell, Kind kind, String column) throws ValueException {
         int length = cell.length();
         boolean quoted = length == 0
                 || cell.charAt(0) <= ' '
+                || cell.charAt(0) == BYTE_ORDER_MARK
                 || cell.charAt(length - 1) <= ' '
                 || format.quotes() == Quotes.ALL_NON_NULL
-                || (format.quotes() == Quotes.NON_NUMERIC && !isNumber);
+                || (format.quotes() == Quotes.NON_NUMERIC && kind != Kind.NUMBER);
         boolean hasQuote = false;
         boolean isEncodable = true;
         for (int i = 0; i < length; i++) {
@@ -100,24 +168,44 @@ public final class RowPrinter {
             }
             isEncodable &= c <= encodableMax;
         }
-        if (!isEncodable && !encoder.canEncode(cell)) {
-            throw new RecordException(
-                    "field '" + column + "' has a character that " + format.charset() + " lacks; see csv.file.charset");
+        if (!isEncodable) {
+            requireEncodable(cell);
+        }
+        String guarded = cell;
+        if (kind == Kind.TEXT && !format.keepsFormulas() && Formulas.needsGuard(cell)) {
+            warnOnce(
+                    column,
+                    "has text that a spreadsheet would run as a formula, which is written with an apostrophe before it;"
+                            + " csv.keep.formulas=true writes it as it is");
+            guarded = Formulas.GUARD + cell;
+            hasQuote |= format.quote() == Formulas.GUARD;
+            quoted |= needsQuotes[Formulas.GUARD];
         }
         if (quoted) {
             text.append(format.quote());
-        }
-        if (!isNumber && !format.keepsFormulas() && Formulas.isFormula(cell)) {
-            text.append('\'');
         }
         if (hasQuote) {
-            appendDoublingQuotes(cell);
+            appendDoublingQuotes(guarded);
         } else {
-            text.append(cell);
+            text.append(guarded);
         }
         if (quoted) {
             text.append(format.quote());
         }
+    }
+
+    private void requireEncodable(String cell) throws ValueException {
+        if (!survives(cell, format.charset())) {
+            throw new ValueException(
+                    survives(cell, StandardCharsets.UTF_8)
+                            ? "has a character that " + format.charset() + " lacks; see csv.file.charset"
+                            : "has half of a surrogate pair, which is no character");
+        }
+    }
+
+    /** An encoder's own check is not enough: that of Shift_JIS takes the yen sign, and writes a backslash. */
+    public static boolean survives(String text, Charset charset) {
+        return new String(text.getBytes(charset), charset).equals(text);
     }
 
     private void appendDoublingQuotes(String cell) {
@@ -127,6 +215,12 @@ public final class RowPrinter {
                 text.append(c);
             }
             text.append(c);
+        }
+    }
+
+    private void warnOnce(String column, String problem) {
+        if (warned.size() < WARNINGS_MAX && warned.add(List.of(column, problem))) {
+            warnings.accept(Printable.line("Column '" + column + "' " + problem));
         }
     }
 }

@@ -180,6 +180,11 @@ public final class CsvSourceConfig {
         return settings.getString(Settings.NULL_VALUE);
     }
 
+    /** Returns whether a column is read, and the settings leave both its type and the format of numbers open. */
+    public boolean leavesNumbersOpen(String column) {
+        return fields.leavesNumbersOpen(column);
+    }
+
     public NumberSymbols numberSymbols() {
         return fields.numberSymbols("");
     }

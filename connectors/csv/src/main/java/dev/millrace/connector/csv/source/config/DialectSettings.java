@@ -95,6 +95,9 @@ final class DialectSettings {
         if (settings.getBoolean(ParserSettings.KEEP_CARRIAGE_RETURN)) {
             leniencies.add(CsvDialect.Leniency.KEEP_CARRIAGE_RETURN);
         }
+        if (settings.getBoolean(Settings.RESTORE_FORMULAS)) {
+            leniencies.add(CsvDialect.Leniency.RESTORE_FORMULAS);
+        }
         return leniencies;
     }
 }

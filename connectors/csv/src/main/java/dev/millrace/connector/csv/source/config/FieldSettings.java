@@ -77,10 +77,11 @@ final class FieldSettings {
             }
         }
         if (found == null) {
-            return new FieldSpec(column, column, FieldType.STRING, nullsByDefault, null, "");
+            return new FieldSpec(column, column, FieldType.STRING, nullsByDefault, null, "", nullsByDefault);
         }
         FieldType type = found.fieldType(times.zone(), numberSymbols(""));
-        return new FieldSpec(column, column, type, nullsByDefault || isNullWhenEmpty(column, type), null, "");
+        return new FieldSpec(
+                column, column, type, nullsByDefault || isNullWhenEmpty(column, type), null, "", nullsByDefault);
     }
 
     /**
@@ -103,7 +104,8 @@ final class FieldSettings {
                 type,
                 optional == null ? nullsByDefault || isNullWhenEmpty(name, type) : optional,
                 settings.getString(prefix + "default"),
-                settings.getString(prefix + "strip"));
+                settings.getString(prefix + "strip"),
+                nullsByDefault);
         if (spec.column().isEmpty() && spec.defaultText() == null && !(optional == null ? nullsByDefault : optional)) {
             throw new SettingException(
                     prefix + "column",
@@ -125,7 +127,8 @@ final class FieldSettings {
                 type(prefix, RecordSchemas.typeName(field)).withSchema(field.schema()),
                 mayBeNull,
                 hasSettings ? settings.getString(prefix + "default") : null,
-                hasSettings ? settings.getString(prefix + "strip") : "");
+                hasSettings ? settings.getString(prefix + "strip") : "",
+                nullsByDefault);
     }
 
     /**
@@ -138,14 +141,26 @@ final class FieldSettings {
         TimeFormat time = null;
         if (format != null) {
             time = times.format(prefix + "format", format);
-        } else if (FieldType.isTime(type)) {
+        } else if (FieldType.needsFormat(type)) {
             time = times.format();
         }
         try {
             return FieldType.of(type, time, numberSymbols(prefix));
         } catch (IllegalArgumentException e) {
-            throw new SettingException(prefix + "type", "'" + type + "': " + e.getMessage());
+            throw new SettingException(prefix + "type", String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns whether the settings leave both the type of a column and the format of its numbers open, and a field reads it. */
+    boolean leavesNumbersOpen(String column) {
+        if (given.containsKey(Settings.DECIMAL) || given.containsKey(Settings.THOUSANDS)) {
+            return false;
+        }
+        List<String> own = Settings.fieldNames(given).stream()
+                .filter(name -> column.equalsIgnoreCase(given.getOrDefault("field." + name + ".column", name)))
+                .toList();
+        boolean isRead = !own.isEmpty() || settings.getList(Settings.FIELDS).isEmpty();
+        return isRead && own.stream().noneMatch(name -> given.containsKey("field." + name + ".type"));
     }
 
     /** Returns the format of numbers in a field, or of all fields for an empty prefix. */
@@ -169,7 +184,7 @@ final class FieldSettings {
     }
 
     /**
-     * Returns whether an empty column is null. That is so for numbers, times and booleans, except in the record's key and
+     * Returns whether an empty column is null. That is so for all types but text, except in the record's key and
      * time: a missing time would be replaced by the current one.
      */
     private boolean isNullWhenEmpty(String field, FieldType type) {

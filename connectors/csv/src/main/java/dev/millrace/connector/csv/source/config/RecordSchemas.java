@@ -80,10 +80,11 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
             case Time.LOGICAL_NAME -> "time";
             case Timestamp.LOGICAL_NAME -> "timestamp";
             default -> {
-                if (!schema.type().isPrimitive() || schema.type() == Schema.Type.BYTES) {
+                if (!schema.type().isPrimitive()) {
                     throw new SettingException(
                             SchemaSettings.VALUE_SCHEMA,
-                            "field '" + field.name() + "' is of type " + schema.type() + ", which a column can't hold");
+                            "field '" + field.name() + "' is of type " + schema.type()
+                                    + ", which a column can't hold; fields with field.NAME.type can be lists or json");
                 }
                 yield schema.type().getName();
             }

@@ -1,12 +1,8 @@
 package dev.millrace.connector.csv.source.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.JsonReader;
+import dev.millrace.connector.values.ValueException;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -20,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaJson {
 
-    private static final JsonFactory JSON = new JsonFactory();
-
     private SchemaJson() {}
 
     /**
@@ -31,14 +25,10 @@ final class SchemaJson {
      */
     static Schema struct(String json) {
         Object tree;
-        try (JsonParser parser = JSON.createParser(json)) {
-            parser.nextToken();
-            tree = value(parser);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "no JSON: "
-                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
-                    e);
+        try {
+            tree = JsonReader.read(json);
+        } catch (ValueException e) {
+            throw new IllegalArgumentException(e.reason(), e);
         }
         Schema schema = schema("the schema", tree);
         if (schema.type() != Schema.Type.STRUCT) {
@@ -73,9 +63,8 @@ final class SchemaJson {
         Object defaultValue = json.get("defaultValue");
         if (defaultValue != null) {
             try {
-                schema.defaultValue(
-                        defaultValue instanceof Number number ? number(schema.type(), number) : defaultValue);
-            } catch (SchemaBuilderException e) {
+                schema.defaultValue(defaultValue(schema.build(), defaultValue));
+            } catch (SchemaBuilderException | ValueException e) {
                 throw new IllegalArgumentException(
                         what + ": the defaultValue " + defaultValue + " is not of its type", e);
             }
@@ -91,44 +80,14 @@ final class SchemaJson {
         }
     }
 
-    private static Object number(Schema.Type type, Number number) {
-        return switch (type) {
-            case INT8 -> number.byteValue();
-            case INT16 -> number.shortValue();
-            case INT32 -> number.intValue();
-            case INT64 -> number.longValue();
-            case FLOAT32 -> number.floatValue();
-            case FLOAT64 -> number.doubleValue();
-            default -> number;
-        };
-    }
-
-    private static @Nullable Object value(JsonParser parser) throws IOException {
-        JsonToken token = parser.currentToken();
-        if (token == null) {
-            throw new IOException("nothing there");
+    /** A default of a float type is its nearest value, as for a literal in a program. */
+    private static @Nullable Object defaultValue(Schema schema, Object value) throws ValueException {
+        if (value instanceof Number number && schema.type() == Schema.Type.FLOAT32) {
+            return number.floatValue();
         }
-        return switch (token) {
-            case START_OBJECT -> {
-                Map<String, @Nullable Object> object = new LinkedHashMap<>();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    String name = parser.currentName();
-                    parser.nextToken();
-                    object.put(name, value(parser));
-                }
-                yield object;
-            }
-            case START_ARRAY -> {
-                List<@Nullable Object> array = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    array.add(value(parser));
-                }
-                yield array;
-            }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
-            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-            case VALUE_NULL -> null;
-            default -> parser.getText();
-        };
+        if (value instanceof Number number && schema.type() == Schema.Type.FLOAT64) {
+            return number.doubleValue();
+        }
+        return schema.type() == Schema.Type.STRING ? value : ConnectValues.toConnect(schema, value);
     }
 }

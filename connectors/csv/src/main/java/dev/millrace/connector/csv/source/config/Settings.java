@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.source.row.FieldType;
+import dev.millrace.connector.values.TypeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +31,7 @@ public final class Settings {
     static final String IGNORE_BLANKS = "csv.ignore.leading.whitespace";
     static final String NULL_INDICATOR = "csv.null.field.indicator";
     static final String NULL_VALUE = "csv.null.value";
+    static final String RESTORE_FORMULAS = "csv.restore.formulas";
     static final String DECIMAL = "csv.decimal.char";
     static final String THOUSANDS = "csv.thousands.char";
     static final String ROW_MAX_BYTES = "row.max.bytes";
@@ -159,6 +160,12 @@ public final class Settings {
                         ConfigDef.Importance.LOW,
                         "Text that stands for null, such as \\N.")
                 .define(
+                        RESTORE_FORMULAS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether the apostrophe that the CSV sink puts before a formula is dropped.")
+                .define(
                         DECIMAL,
                         ConfigDef.Type.STRING,
                         ".",
@@ -249,7 +256,7 @@ public final class Settings {
                         1000,
                         ConfigDef.Range.between(1, BATCH_SIZE_MAX),
                         ConfigDef.Importance.LOW,
-                        "The largest number of records per poll.")
+                        "The largest number of records per poll. Batches of large rows are smaller.")
                 .define(
                         EMPTY_POLL_WAIT_MS,
                         ConfigDef.Type.LONG,
@@ -279,7 +286,7 @@ public final class Settings {
                             ConfigDef.Type.STRING,
                             "string",
                             ConfigDef.Importance.MEDIUM,
-                            "One of: " + FieldType.NAMES + ".")
+                            "One of: " + TypeNames.ALL + ".")
                     .define(
                             prefix + "format",
                             ConfigDef.Type.STRING,
@@ -287,7 +294,7 @@ public final class Settings {
                             ConfigDef.Importance.MEDIUM,
                             "The format of a moment: epoch-ms, epoch-s, snowflake, iso-8601 (the default of timestamp and date),"
                                     + " or a pattern such as yyyy-MM-dd HH:mm:ss. Of several, separated by commas, the first that fits is"
-                                    + " used. The type is then timestamp, date, or int64 for milliseconds since the epoch.")
+                                    + " used. The type is then a timestamp, date, or int64 for milliseconds since the epoch.")
                     .define(
                             prefix + "optional",
                             ConfigDef.Type.BOOLEAN,

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param optional whether it may be null
  * @param defaultText the replacement of an empty column; null for null, or for a malformed row if it may not be null
  * @param strip characters to remove around the text, such as quotes around an id
+ * @param hasNulls whether the rows mark null, so that an empty cell is not needed for it
  */
 public record FieldSpec(
         String name,
@@ -16,21 +18,22 @@ public record FieldSpec(
         FieldType type,
         boolean optional,
         @Nullable String defaultText,
-        String strip) {
+        String strip,
+        boolean hasNulls) {
 
     boolean hasColumn() {
         return !column.isEmpty();
     }
 
     /**
-     * Converts a text to a value.
+     * Converts a text to a value of the field's schema, or to an {@link Inexact} one.
      *
      * @param text null if the column is null in this dialect
      */
     @Nullable
-    Object value(@Nullable String text) throws MalformedRowException {
+    Object value(Schema schema, @Nullable String text) throws MalformedRowException {
         String bare = text == null ? null : stripped(text);
-        if (bare == null || (bare.isEmpty() && (defaultText != null || type.ignoresSurroundingSpace()))) {
+        if (bare == null || (bare.isEmpty() && (defaultText != null || !hasEmptyValue()))) {
             bare = defaultText;
         }
         if (bare == null) {
@@ -39,11 +42,24 @@ public record FieldSpec(
             }
             throw new MalformedRowException("is empty");
         }
-        return type.parse().value(bare);
+        return type.value(schema, bare);
+    }
+
+    private boolean hasEmptyValue() {
+        return isText() || (hasNulls && isBytes());
+    }
+
+    boolean isText() {
+        return type.name().equals("string");
+    }
+
+    boolean isBytes() {
+        return type.name().equals("bytes");
     }
 
     private String stripped(String text) {
-        String bare = type.ignoresSurroundingSpace() ? text.strip() : text;
+        boolean keepsSpace = isText() || (type.name().equals("json") && !text.isBlank());
+        String bare = keepsSpace ? text : text.strip();
         if (strip.isEmpty()) {
             return bare;
         }

@@ -1,12 +1,14 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A type that was found in the first rows of a column. Its values are read with more care than those of a declared type: a
- * number that would lose digits or leading zeros is malformed.
+ * number that would lose digits or leading zeros is malformed, and so is a date with a time of day.
  *
  * @param name of a {@link FieldType}
  * @param format of times; null for other types, and for iso-8601
@@ -35,20 +37,24 @@ public record FoundType(String name, @Nullable String format) {
     /** Returns the type for a field. */
     public FieldType fieldType(ZoneId zone, NumberSymbols symbols) {
         TimeFormat time =
-                FieldType.isTime(name) ? TimeFormat.of(format == null ? TimeFormat.ISO_8601 : format, zone) : null;
+                FieldType.needsFormat(name) ? TimeFormat.of(format == null ? TimeFormat.ISO_8601 : format, zone) : null;
         FieldType type = FieldType.of(name, time, symbols);
         if (equals(TEXT)) {
             return type;
         }
-        return new FieldType(type.name(), type.builder(), text -> {
+        boolean isNumber = equals(WHOLE) || equals(FRACTION);
+        return new FieldType(type.name(), type.builder(), (schema, text) -> {
             Object value;
             try {
-                value = type.parse().value(text);
+                value = type.value(schema, text);
             } catch (MalformedRowException e) {
                 throw new MalformedRowException(e.reason() + hint());
             }
-            if (value instanceof Number && !keepsText(symbols.plain(text))) {
+            if (isNumber && Numbers.notFinite(text) == null && !keepsText(symbols.plain(text))) {
                 throw new MalformedRowException("would lose digits as " + name + hint());
+            }
+            if (value instanceof Inexact && name.equals("date")) {
+                throw new MalformedRowException("would lose its time of day as " + name + hint());
             }
             return value;
         });
@@ -70,14 +76,18 @@ public record FoundType(String name, @Nullable String format) {
         for (int i = first; i < plain.length(); i++) {
             digits += isDigit(plain.charAt(i)) ? 1 : 0;
         }
-        if (digits <= DIGITS_SAFE) {
+        if (digits <= DIGITS_SAFE && !NumberCells.hasExponent(plain)) {
             return true;
         }
         if (digits == plain.length() - first) {
             return digits <= DIGITS_SAFE + 1 && Math.abs(Long.parseLong(plain)) <= WHOLE_MAX;
         }
-        double value = Double.parseDouble(plain);
-        return Double.isFinite(value) && BigDecimal.valueOf(value).compareTo(new BigDecimal(plain)) == 0;
+        try {
+            double value = Numbers.toFloat64(plain);
+            return digits <= DIGITS_SAFE || BigDecimal.valueOf(value).compareTo(Numbers.toDecimal(plain)) == 0;
+        } catch (ValueException e) {
+            return false;
+        }
     }
 
     private static boolean isDigit(char c) {

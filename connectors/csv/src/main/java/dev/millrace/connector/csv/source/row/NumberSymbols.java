@@ -21,6 +21,9 @@ public final class NumberSymbols {
     /** The minus sign of word processors and spreadsheets. */
     private static final String MINUS = "\u2212";
 
+    /** The match of each group takes a part of the stack. */
+    private static final int GROUPED_LENGTH_MAX = 1500;
+
     private final char decimal;
     /** Null without a grouping character. */
     private final @Nullable Pattern grouping;
@@ -60,7 +63,8 @@ public final class NumberSymbols {
     String plain(String text) throws NumberFormatException {
         String plain = text.startsWith(MINUS) ? "-" + text.substring(MINUS.length()) : text;
         if (written != null) {
-            if (!written.matcher(plain).matches()) {
+            if ((grouping != null && plain.length() > GROUPED_LENGTH_MAX)
+                    || !written.matcher(plain).matches()) {
                 throw new NumberFormatException();
             }
             plain = grouping == null ? plain : grouping.matcher(plain).replaceAll("");

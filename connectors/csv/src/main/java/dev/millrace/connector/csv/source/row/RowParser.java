@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.CsvDialect;
+import dev.millrace.connector.csv.format.Formulas;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -18,7 +19,9 @@ final class RowParser {
 
     private final CsvDialect dialect;
     private final boolean keepsQuotedOnly;
-    private final boolean needsEdit;
+    private final boolean splitsQuoted;
+    private final boolean restoresFormulas;
+    private final EmptyCells emptyCells;
     private final CSVFormat format;
     private final boolean ignoresBlanks;
     private final @Nullable SimpleRows simpleRows;
@@ -29,8 +32,9 @@ final class RowParser {
     RowParser(CsvDialect dialect) {
         this.dialect = dialect;
         this.keepsQuotedOnly = dialect.leniencies().contains(CsvDialect.Leniency.DROP_UNQUOTED_TEXT);
-        this.needsEdit = dialect.nulls() == CsvDialect.NullIndicator.EMPTY_QUOTES
-                || dialect.leniencies().contains(CsvDialect.Leniency.SPLIT_QUOTED_TEXT);
+        this.splitsQuoted = dialect.leniencies().contains(CsvDialect.Leniency.SPLIT_QUOTED_TEXT);
+        this.restoresFormulas = dialect.leniencies().contains(CsvDialect.Leniency.RESTORE_FORMULAS);
+        this.emptyCells = new EmptyCells(dialect.nulls());
         this.format = dialect.format();
         this.ignoresBlanks = dialect.ignoresBlanks();
         this.simpleRows = SimpleRows.of(dialect);
@@ -49,7 +53,7 @@ final class RowParser {
         }
         String[] simple = simpleRows == null ? null : simpleRows.split(row);
         if (simple != null) {
-            return simple;
+            return edited(simple);
         }
         feed.row = row;
         feed.given = 0;
@@ -71,21 +75,24 @@ final class RowParser {
                     + " of " + characters + ", " + feed.given + " of " + (row.length() + 1) + " read");
         }
         characters += row.length() + 1;
-        return needsEdit ? edited(record.values()) : record.values();
+        return edited(record.values());
     }
 
-    /** Applies what Commons CSV has no setting for. */
+    EmptyCells emptyCells() {
+        return emptyCells;
+    }
+
+    /** Applies what Commons CSV has no setting for. Until here, empty quotes are empty text and empty columns are null. */
     private String[] edited(String[] columns) {
         for (int i = 0; i < columns.length; i++) {
             String column = columns[i];
-            if (column != null && dialect.leniencies().contains(CsvDialect.Leniency.SPLIT_QUOTED_TEXT)) {
+            if (column != null && splitsQuoted) {
                 column = withoutQuotes(column);
             }
-            if (dialect.nulls() == CsvDialect.NullIndicator.EMPTY_QUOTES) {
-                // Until here, empty quotes are empty text and empty columns are null.
-                column = column == null ? "" : column.isEmpty() ? null : column;
-            } else if (keepsQuotedOnly && column == null && !dialect.nulls().isForSeparators()) {
-                column = "";
+            if (column == null || column.isEmpty()) {
+                column = emptyCells.value(i, column != null);
+            } else if (restoresFormulas) {
+                column = Formulas.withoutGuard(column);
             }
             columns[i] = column;
         }

@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,11 @@ public final class RowReader {
     /** Skips one physical line. Returns false when there is no complete line now. */
     public boolean skipLine(boolean endIsFinal) throws IOException {
         return scanner.skipLine(endIsFinal);
+    }
+
+    /** Returns the columns that have had empty cells with and without quotes, although neither is null. */
+    public BitSet mixedEmptyColumns() {
+        return parser.emptyCells().mixedColumns();
     }
 
     /** Returns a checksum of the bytes of the last row. */

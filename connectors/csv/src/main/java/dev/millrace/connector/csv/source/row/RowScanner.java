@@ -190,6 +190,9 @@ final class RowScanner {
                 linesBefore++;
                 return true;
             }
+            if (end - next > rowBytesMax) {
+                next = end - 1; // The buffer must not grow to the length of the line.
+            }
             if (!fillOrEnd(endIsFinal) || (ended && next == limit)) {
                 return false;
             }

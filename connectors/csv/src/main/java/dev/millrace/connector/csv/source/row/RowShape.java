@@ -1,23 +1,36 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueType;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of one file into the record's value, key and time. Immutable. */
 public final class RowShape {
 
+    private static final Set<ValueType> RECORD_TIMES =
+            Set.of(ValueType.INT64, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
     private static final Pattern BLANKS_BEFORE_QUOTE = Pattern.compile("\\s+\"");
+
+    /** The memory of a cell's value without its characters, and of a list for each character of its text. */
+    private static final int CELL_BYTES = 64;
+
+    private static final int LIST_BYTES_PER_CHARACTER = 32;
 
     private final int columnCount;
     private final int columnCountMin;
@@ -29,8 +42,10 @@ public final class RowShape {
 
     private final List<Field> keyFields = new ArrayList<>();
     private final @Nullable Schema keySchema;
+    private final boolean isKeyComposite;
     private final @Nullable Field timestampField;
     private final @Nullable String nullText;
+    private final int bytesPerCharacter;
 
     /**
      * @param columnNames    of the file, in order
@@ -68,8 +83,12 @@ public final class RowShape {
             this.keyFields.add(field(name, "key.fields"));
         }
         this.keySchema = key.schema().apply(keyFields);
+        this.isKeyComposite = keySchema != null && ValueType.of(keySchema) == ValueType.STRUCT;
+        boolean hasLists =
+                Arrays.stream(fields).anyMatch(field -> field.schema().type() == Schema.Type.ARRAY);
+        this.bytesPerCharacter = hasLists ? LIST_BYTES_PER_CHARACTER : Character.BYTES;
         this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
-        if (this.timestampField != null && this.timestampField.schema().type() != Schema.Type.INT64) {
+        if (this.timestampField != null && !RECORD_TIMES.contains(ValueType.of(this.timestampField.schema()))) {
             throw new IllegalArgumentException("timestamp.field '" + timestampField
                     + "' must be of type timestamp, or int64 with milliseconds since the epoch");
         }
@@ -83,8 +102,19 @@ public final class RowShape {
         return keySchema;
     }
 
+    /** Estimates the memory of a row's record. */
+    public long recordBytes(Row row) {
+        return (long) row.text().length() * bytesPerCharacter + (long) fields.length * CELL_BYTES;
+    }
+
+    /** Returns whether a field takes a column as text or bytes, which can be empty without being null. */
+    public boolean canBeEmpty(int column) {
+        return IntStream.range(0, columns.length)
+                .anyMatch(i -> columns[i] == column && (specs[i].isText() || specs[i].isBytes()));
+    }
+
     /** The record's value; its key and time are made from it. */
-    public Struct value(String[] columns) throws MalformedRowException {
+    public Struct value(String[] columns, ColumnWarnings warnings) throws MalformedRowException {
         String[] row = columns.length == columnCount ? columns : fitted(columns);
         Struct value = new Struct(valueSchema);
         for (int i = 0; i < fields.length; i++) {
@@ -95,7 +125,10 @@ public final class RowShape {
             }
             Object fieldValue;
             try {
-                fieldValue = spec.value(text);
+                fieldValue = spec.value(fields[i].schema(), text);
+                if (fieldValue instanceof Inexact inexact) {
+                    fieldValue = accept(i, inexact, warnings);
+                }
             } catch (MalformedRowException e) {
                 throw new MalformedRowException(
                         spec.hasColumn()
@@ -108,6 +141,15 @@ public final class RowShape {
             }
         }
         return value;
+    }
+
+    private Object accept(int field, Inexact inexact, ColumnWarnings warnings) throws MalformedRowException {
+        if (keyFields.contains(fields[field])) {
+            throw new MalformedRowException(inexact.loss() + ", so that different keys could become equal; "
+                    + inexact.remedy(specs[field].name()));
+        }
+        warnings.onInexact(specs[field], inexact);
+        return inexact.value();
     }
 
     /** A separator too many or too few at the end says nothing, as long as no value is without a name or a name without one. */
@@ -144,7 +186,7 @@ public final class RowShape {
         if (keySchema == null) {
             return null;
         }
-        if (keySchema.type() != Schema.Type.STRUCT) {
+        if (!isKeyComposite) {
             return value.get(keyFields.get(0));
         }
         Struct key = new Struct(keySchema);
@@ -172,8 +214,16 @@ public final class RowShape {
         if (time == null) {
             return null;
         }
-        long epochMs =
-                time instanceof java.util.Date date ? Timestamp.fromLogical(Timestamp.SCHEMA, date) : (Long) time;
+        long epochMs;
+        try {
+            Object moment = ConnectValues.toJava(timestampField.schema(), time);
+            epochMs = moment instanceof Long number
+                    ? number
+                    : Times.toInstant(Objects.requireNonNull(moment), ZoneOffset.UTC)
+                            .toEpochMilli();
+        } catch (ValueException e) {
+            throw new MalformedRowException("field '" + timestampField.name() + "' " + e.reason());
+        }
         if (epochMs < 0) {
             throw new MalformedRowException("field '" + timestampField.name() + "' is before 1970");
         }

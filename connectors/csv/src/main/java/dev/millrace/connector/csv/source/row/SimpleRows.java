@@ -3,6 +3,7 @@ package dev.millrace.connector.csv.source.row;
 import dev.millrace.connector.csv.format.CsvDialect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,7 @@ final class SimpleRows {
 
     private final char separator;
     private final char quote;
-    private final List<String> columns = new ArrayList<>();
+    private final List<@Nullable String> columns = new ArrayList<>();
 
     private SimpleRows(char separator, char quote) {
         this.separator = separator;
@@ -24,12 +25,11 @@ final class SimpleRows {
     static @Nullable SimpleRows of(CsvDialect dialect) {
         boolean isStandard = dialect.quote() != CsvDialect.NONE
                 && dialect.escape() == CsvDialect.NONE
-                && dialect.nulls() == CsvDialect.NullIndicator.NEITHER
-                && dialect.leniencies().isEmpty();
+                && Set.of(CsvDialect.Leniency.RESTORE_FORMULAS).containsAll(dialect.leniencies());
         return isStandard ? new SimpleRows(dialect.separator(), (char) dialect.quote()) : null;
     }
 
-    /** Returns the columns; null for a row with a doubled quote or with text after a closing quote. */
+    /** Returns the columns, with null for an empty one without quotes; null for a row with a doubled quote or with text after a closing quote. */
     String @Nullable [] split(String row) {
         columns.clear();
         for (int start = 0, end; start <= row.length(); start = end + 1) {
@@ -43,7 +43,7 @@ final class SimpleRows {
             } else {
                 int next = row.indexOf(separator, start);
                 end = next < 0 ? row.length() : next;
-                columns.add(row.substring(start, end));
+                columns.add(start == end ? null : row.substring(start, end));
             }
         }
         return columns.toArray(new String[0]);

@@ -1,7 +1,12 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
 import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
@@ -10,32 +15,36 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The format of times in a column. Implementations are immutable. */
-@FunctionalInterface
-public interface TimeFormat {
+/** The formats of the times in a column. Immutable. */
+public final class TimeFormat {
 
     /** The default format of timestamps. */
-    String ISO_8601 = "iso-8601";
+    public static final String ISO_8601 = "iso-8601";
 
     /** Formats that are no patterns. */
-    Set<String> NAMED = Set.of("epoch-ms", "epoch-s", "snowflake", ISO_8601);
+    private static final Set<String> NAMED = Set.of("epoch-ms", "epoch-s", "snowflake", ISO_8601);
 
     /** The time of a snowflake id of zero, in Twitter's epoch. */
-    long SNOWFLAKE_EPOCH_MS = 1288834974657L;
+    private static final long SNOWFLAKE_EPOCH_MS = 1288834974657L;
+
     /** The bits below the time in a snowflake id: machine, data centre and sequence number. */
-    int SNOWFLAKE_TIME_SHIFT = 22;
+    private static final int SNOWFLAKE_TIME_SHIFT = 22;
+
     /** Lower ids were counted one by one, before 4 November 2010, and contain no time. */
-    long SNOWFLAKE_ID_MIN = 29_700_859_247L;
+    private static final long SNOWFLAKE_ID_MIN = 29_700_859_247L;
 
-    /** Returns milliseconds since the epoch. */
-    long epochMs(String text) throws MalformedRowException;
+    /** Each throws a {@link DateTimeException} for text of another format. */
+    private final List<Function<String, WrittenTime>> parsers;
 
-    /** Returns days since the epoch. For text with an offset, the written day: another zone could change it. */
-    default long epochDay(String text) throws MalformedRowException {
-        return Math.floorDiv(epochMs(text), TimeUnit.DAYS.toMillis(1));
+    private final ZoneId zone;
+    private final String problem;
+
+    private TimeFormat(List<String> formats, ZoneId zone) {
+        this.parsers = formats.stream().map(TimeFormat::parser).toList();
+        this.zone = zone.normalized();
+        this.problem = "is no time as " + String.join(" or ", formats) + hint(formats);
     }
 
     /**
@@ -46,35 +55,8 @@ public interface TimeFormat {
      * @param zone for times without zone and offset
      * @throws IllegalArgumentException for any other text
      */
-    static TimeFormat of(String format, ZoneId zone) {
-        return switch (format) {
-            case "epoch-ms" -> text -> number(text, format);
-            case "epoch-s" ->
-                text -> {
-                    try {
-                        return Math.multiplyExact(number(text, format), 1000L);
-                    } catch (ArithmeticException e) {
-                        throw new MalformedRowException("is no time as " + format);
-                    }
-                };
-            case "snowflake" ->
-                text -> {
-                    long id = number(text, format);
-                    if (id < SNOWFLAKE_ID_MIN) {
-                        throw new MalformedRowException("is no time as " + format);
-                    }
-                    return (id >> SNOWFLAKE_TIME_SHIFT) + SNOWFLAKE_EPOCH_MS;
-                };
-            case ISO_8601 ->
-                new OfCalendar(
-                        WrittenTime::ofIso,
-                        zone,
-                        "is no time as iso-8601; the field's format can be set, for example to dd/MM/yyyy or MM/dd/yyyy");
-            default -> {
-                DateTimeFormatter formatter = strict(format);
-                yield new OfCalendar(text -> WrittenTime.of(formatter.parse(text)), zone, "is no time as " + format);
-            }
-        };
+    public static TimeFormat of(String format, ZoneId zone) {
+        return firstOf(List.of(format), zone);
     }
 
     /**
@@ -82,13 +64,50 @@ public interface TimeFormat {
      *
      * @param formats not empty
      */
-    static TimeFormat firstOf(List<String> formats, ZoneId zone) {
-        if (formats.size() == 1) {
-            return of(formats.get(0), zone);
+    public static TimeFormat firstOf(List<String> formats, ZoneId zone) {
+        return new TimeFormat(formats, zone);
+    }
+
+    WrittenTime read(String text) throws MalformedRowException {
+        for (Function<String, WrittenTime> parser : parsers) {
+            try {
+                return parser.apply(text);
+            } catch (DateTimeException e) {
+                // The next one may fit.
+            }
         }
-        return new FirstOf(
-                formats.stream().map(format -> of(format, zone)).toList(),
-                "is no time as " + String.join(" or ", formats));
+        throw new MalformedRowException(problem);
+    }
+
+    /**
+     * Returns the moment of a time.
+     *
+     * @throws ValueException for a time that the zone's clocks skip
+     */
+    Instant instant(WrittenTime time) throws ValueException {
+        return Times.toInstant(time.local(), time.zone() == null ? zone : time.zone());
+    }
+
+    private static Function<String, WrittenTime> parser(String format) {
+        return switch (format) {
+            case "epoch-ms" -> text -> inUtc(Instant.ofEpochMilli(number(text)));
+            case "epoch-s" -> text -> inUtc(Instant.ofEpochSecond(number(text)));
+            case "snowflake" -> text -> inUtc(snowflakeTime(number(text)));
+            case ISO_8601 -> WrittenTime::ofIso;
+            default -> {
+                DateTimeFormatter formatter = strict(format);
+                yield text -> WrittenTime.of(formatter.parse(text));
+            }
+        };
+    }
+
+    private static String hint(List<String> formats) {
+        if (formats.equals(List.of(ISO_8601))) {
+            return "; the field's format can be set, for example to dd/MM/yyyy or MM/dd/yyyy";
+        }
+        boolean lacksHalfOfDay =
+                formats.stream().anyMatch(format -> !NAMED.contains(format) && format.matches("[^a]*[hK][^a]*"));
+        return lacksHalfOfDay ? "; hh counts 12 hours and needs the letter a for AM or PM, while HH counts 24" : "";
     }
 
     /**
@@ -96,7 +115,7 @@ public interface TimeFormat {
      *
      * @param text one or more formats, separated by commas
      */
-    static List<String> split(String text) {
+    public static List<String> split(String text) {
         List<String> formats = Arrays.stream(text.split(",")).map(String::strip).toList();
         boolean areWhole = formats.stream().allMatch(format -> NAMED.contains(format) || format.matches(".*[yu].*"));
         return areWhole ? formats : List.of(text);
@@ -113,66 +132,22 @@ public interface TimeFormat {
                 .withResolverStyle(ResolverStyle.STRICT);
     }
 
-    private static long number(String text, String format) throws MalformedRowException {
+    private static long number(String text) {
         try {
             return Long.parseLong(NumberSymbols.PLAIN.wholePlain(text));
         } catch (NumberFormatException e) {
-            throw new MalformedRowException("is no time as " + format);
+            throw new DateTimeException("no whole number", e);
         }
     }
 
-    /** Years, months and days, with an optional time. */
-    record OfCalendar(Function<String, WrittenTime> parse, ZoneId zone, String problem) implements TimeFormat {
-
-        @Override
-        public long epochMs(String text) throws MalformedRowException {
-            try {
-                return written(text).epochMs(zone);
-            } catch (ArithmeticException e) {
-                throw new MalformedRowException(problem);
-            }
+    private static Instant snowflakeTime(long id) {
+        if (id < SNOWFLAKE_ID_MIN) {
+            throw new DateTimeException("an id without a time");
         }
-
-        @Override
-        public long epochDay(String text) throws MalformedRowException {
-            return written(text).local().toLocalDate().toEpochDay();
-        }
-
-        private WrittenTime written(String text) throws MalformedRowException {
-            try {
-                return parse.apply(text);
-            } catch (DateTimeException e) {
-                throw new MalformedRowException(problem);
-            }
-        }
+        return Instant.ofEpochMilli((id >> SNOWFLAKE_TIME_SHIFT) + SNOWFLAKE_EPOCH_MS);
     }
 
-    /** Several formats, in the order in which they are tried. */
-    record FirstOf(List<TimeFormat> formats, String problem) implements TimeFormat {
-
-        private interface Reading {
-            long of(TimeFormat format) throws MalformedRowException;
-        }
-
-        @Override
-        public long epochMs(String text) throws MalformedRowException {
-            return first(format -> format.epochMs(text));
-        }
-
-        @Override
-        public long epochDay(String text) throws MalformedRowException {
-            return first(format -> format.epochDay(text));
-        }
-
-        private long first(Reading reading) throws MalformedRowException {
-            for (TimeFormat format : formats) {
-                try {
-                    return reading.of(format);
-                } catch (MalformedRowException e) {
-                    // The next one may fit.
-                }
-            }
-            throw new MalformedRowException(problem);
-        }
+    private static WrittenTime inUtc(Instant instant) {
+        return new WrittenTime(LocalDateTime.ofInstant(instant, ZoneOffset.UTC), ZoneOffset.UTC);
     }
 }

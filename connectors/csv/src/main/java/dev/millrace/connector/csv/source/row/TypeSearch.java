@@ -22,6 +22,8 @@ public final class TypeSearch {
     /** Dates contain a separator. Without one they could be any number. */
     private static final Pattern ISO_LIKE = Pattern.compile("[0-9]{4}[-/].*");
 
+    private static final Pattern WITH_TIME = Pattern.compile("[-/0-9]+[Tt ]");
+
     private static final int CODE_LENGTH_MIN = 9;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
     /** Words in the names of columns with codes that look like numbers. */
@@ -53,6 +55,18 @@ public final class TypeSearch {
     private static final List<String> OTHER_TIMES =
             List.of("EEE MMM d HH:mm:ss Z yyyy", "EEE, d MMM yyyy HH:mm:ss Z", "EEE, d MMM yyyy HH:mm:ss z");
 
+    private record NumberFormat(NumberSymbols symbols, String settings) {}
+
+    /** Common formats, by their decimal separator. */
+    private static final List<List<NumberFormat>> OTHER_NUMBERS = List.of(
+            List.of(
+                    new NumberFormat(new NumberSymbols(',', NumberSymbols.NONE), "csv.decimal.char=,"),
+                    new NumberFormat(new NumberSymbols(',', '.'), "csv.decimal.char=, and csv.thousands.char=."),
+                    new NumberFormat(new NumberSymbols(',', ' '), "csv.decimal.char=, and csv.thousands.char=32")),
+            List.of(
+                    new NumberFormat(new NumberSymbols('.', ','), "csv.thousands.char=,"),
+                    new NumberFormat(new NumberSymbols('.', '\''), "csv.thousands.char='")));
+
     private TypeSearch() {}
 
     /**
@@ -62,10 +76,7 @@ public final class TypeSearch {
      * @param values without those that stand for null
      */
     public static FoundType find(String column, List<String> values, NumberSymbols symbols) {
-        List<String> filled = values.stream()
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
-                .toList();
+        List<String> filled = filled(values);
         if (filled.isEmpty()) {
             return FoundType.TEXT;
         }
@@ -76,7 +87,7 @@ public final class TypeSearch {
         if (!number.equals(FoundType.TEXT)) {
             return isCode(column, filled) ? FoundType.TEXT : number;
         }
-        return time(filled.subList(0, Math.min(filled.size(), VALUES_MAX)));
+        return time(filled);
     }
 
     private static FoundType number(List<String> values, NumberSymbols symbols) {
@@ -108,9 +119,38 @@ public final class TypeSearch {
                                         && WHOLE.matcher(text).matches()));
     }
 
-    private static FoundType time(List<String> values) {
+    /**
+     * Returns the settings with which values are numbers, although they are text in the default format. Returns several
+     * where the values leave it open, as 1,234 does.
+     */
+    public static List<String> numberSettings(String column, List<String> values) {
+        List<String> filled = filled(values);
+        if (filled.isEmpty()
+                || isCode(column, filled)
+                || !number(filled, NumberSymbols.PLAIN).equals(FoundType.TEXT)) {
+            return List.of();
+        }
+        // The first format of each decimal separator that fits is the simplest.
+        return OTHER_NUMBERS.stream()
+                .flatMap(formats -> formats.stream()
+                        .filter(format -> !number(filled, format.symbols()).equals(FoundType.TEXT))
+                        .limit(1))
+                .map(NumberFormat::settings)
+                .toList();
+    }
+
+    private static List<String> filled(List<String> values) {
+        return values.stream()
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
+    private static FoundType time(List<String> all) {
+        List<String> values = all.subList(0, Math.min(all.size(), VALUES_MAX));
         if (values.stream().allMatch(text -> ISO_LIKE.matcher(text).matches()) && fits(TimeFormat.ISO_8601, values)) {
-            boolean areDates = values.stream().noneMatch(text -> text.contains(":"));
+            boolean areDates =
+                    all.stream().noneMatch(text -> WITH_TIME.matcher(text).lookingAt());
             return new FoundType(areDates ? "date" : "timestamp", null);
         }
         List<FoundType> fitting = new ArrayList<>();
@@ -136,7 +176,7 @@ public final class TypeSearch {
         TimeFormat time = TimeFormat.of(format, ZoneOffset.UTC);
         for (String text : values) {
             try {
-                time.epochMs(text);
+                time.read(text);
             } catch (MalformedRowException e) {
                 return false;
             }

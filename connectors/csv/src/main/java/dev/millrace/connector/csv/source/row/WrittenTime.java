@@ -7,6 +7,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
 import java.util.regex.Matcher;
@@ -17,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A date and time as written in a file.
  *
  * @param zone null when the text has none
+ * @param isCut whether the text has digits below nanoseconds
  */
-record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
+record WrittenTime(LocalDateTime local, @Nullable ZoneId zone, boolean isCut) {
 
     /**
      * ISO 8601 in the variants of ISO, PostgreSQL, MySQL, pandas and Excel: a blank instead of the T, a blank before the
@@ -36,6 +38,10 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
     private static final int NANO_DIGITS = 9;
     private static final int HOURS_OF_DAY = 24;
 
+    WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
+        this(local, zone, false);
+    }
+
     /**
      * Parses a time.
      *
@@ -49,7 +55,7 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
         Matcher iso = ISO.matcher(text);
         if (!iso.matches()) {
             // Years beyond 9999, seconds in the offset, a zone's name in brackets.
-            return of(DateTimeFormatter.ISO_DATE_TIME.parse(text));
+            return of((text.contains(":") ? DateTimeFormatter.ISO_DATE_TIME : DateTimeFormatter.ISO_DATE).parse(text));
         }
         LocalDate date = LocalDate.of(number(iso, 1), number(iso, 3), number(iso, 4));
         int hour = number(iso, 5);
@@ -60,7 +66,7 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
         LocalDateTime local = endsDay
                 ? date.plusDays(1).atStartOfDay()
                 : LocalDateTime.of(date, LocalTime.of(hour, minute, second, nano));
-        return new WrittenTime(local, offset(iso.group(10)));
+        return new WrittenTime(local, offset(iso.group(10)), isCut(iso.group(9)));
     }
 
     /** Parses without the regular expression, which takes longer than the rest of a row. Returns null for other layouts. */
@@ -97,7 +103,7 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
     /**
      * Returns a parsed time. A date without a time means its first moment.
      *
-     * @throws DateTimeException when there is no date in it
+     * @throws DateTimeException when it has no date, or only parts of a time of day
      */
     static WrittenTime of(TemporalAccessor parsed) {
         LocalDate date = parsed.query(TemporalQueries.localDate());
@@ -105,6 +111,9 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
             throw new DateTimeException("no date");
         }
         LocalTime time = parsed.query(TemporalQueries.localTime());
+        if (time == null && hasPartOfTime(parsed)) {
+            throw new DateTimeException("an incomplete time of day");
+        }
         // If there is an offset and a zone's name, the offset wins: it is unambiguous when clocks are set back.
         ZoneOffset offset = parsed.query(TemporalQueries.offset());
         return new WrittenTime(
@@ -112,17 +121,10 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
                 offset == null ? parsed.query(TemporalQueries.zone()) : offset);
     }
 
-    /**
-     * Returns milliseconds since the epoch.
-     *
-     * @throws MalformedRowException for a time that the zone's clocks skip
-     */
-    long epochMs(ZoneId defaultZone) throws MalformedRowException {
-        ZoneId in = zone == null ? defaultZone : zone;
-        if (!(in instanceof ZoneOffset) && in.getRules().getValidOffsets(local).isEmpty()) {
-            throw new MalformedRowException("is a time that the clocks of " + in + " skip");
-        }
-        return local.atZone(in).toInstant().toEpochMilli();
+    private static boolean hasPartOfTime(TemporalAccessor parsed) {
+        return parsed.isSupported(ChronoField.HOUR_OF_DAY)
+                || parsed.isSupported(ChronoField.HOUR_OF_AMPM)
+                || parsed.isSupported(ChronoField.MINUTE_OF_HOUR);
     }
 
     private static int number(Matcher iso, int group) {
@@ -139,6 +141,10 @@ record WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
             nano = nano * 10 + (i < fraction.length() ? fraction.charAt(i) - '0' : 0);
         }
         return nano;
+    }
+
+    private static boolean isCut(@Nullable String fraction) {
+        return fraction != null && fraction.chars().skip(NANO_DIGITS).anyMatch(digit -> digit != '0');
     }
 
     private static @Nullable ZoneOffset offset(@Nullable String text) {

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.UnavailableValue;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +96,7 @@ class RowPrinterTest {
     void makes_names_distinct() throws RecordException {
         RecordColumns columns = new RecordColumns(List.of("offset", "value"), List.of(), false);
         assertThat(print(columns, record(Map.of("offset.x", 1)))).isEqualTo("offset,offset.x\n42,1\n");
+        assertThat(print(columns, record(Map.of("offset", 1)))).isEqualTo("offset,offset_2\n42,1\n");
         assertThat(cells("a", "b")).isEqualTo("a,b\n");
     }
 
@@ -128,7 +134,7 @@ class RowPrinterTest {
                 .isEqualTo("0.00000010,150000000000000000000,1000,NaN,-9223372036854775808\n");
         assertThatThrownBy(() -> cells(new BigDecimal("1e999999999")))
                 .isInstanceOf(RecordException.class)
-                .hasMessage("a decimal has more than 1000 digits");
+                .hasMessageStartingWith("field c0 has more than 131072 digits");
     }
 
     @Test
@@ -138,9 +144,75 @@ class RowPrinterTest {
         assertThat(cells(latin, "Köln €", 5, null)).isEqualTo("\"Köln €\";\"5\";\\N\r\n");
         assertThatThrownBy(() -> cells(latin, "ok", "日本"))
                 .isInstanceOf(RecordException.class)
-                .hasMessage("field 'c1' has a character that windows-1252 lacks; see csv.file.charset");
+                .hasMessage("field c1 has a character that windows-1252 lacks; see csv.file.charset");
         assertThat(cells("😀")).isEqualTo("😀\n");
-        assertThatThrownBy(() -> cells("half \uD83D")).isInstanceOf(RecordException.class);
+        assertThatThrownBy(() -> cells(List.of("half \uD83D")))
+                .hasMessageStartingWith("field c0 has half of a surrogate pair");
+        assertThatThrownBy(() -> cells("\uDE00 half")).hasMessageStartingWith("field c0 has half of a surrogate pair");
+        assertThatThrownBy(() -> cells(format("Shift_JIS", ""), "¥")).hasMessageContaining("Shift_JIS lacks");
+    }
+
+    @Test
+    void writes_debeziums_types_as_their_values_also_when_it_flattens() throws Exception {
+        Schema schema = SchemaBuilder.struct()
+                .field("born", LogicalType.DATE.builder())
+                .field("at", LogicalType.MICRO_TIMESTAMP.builder().version(1))
+                .field("moment", LogicalType.MICRO_TIMESTAMP.builder())
+                .field("wait", LogicalType.MICRO_DURATION.builder())
+                .field("amount", LogicalType.VARIABLE_SCALE_DECIMAL.builder().build())
+                .field("none", LogicalType.VARIABLE_SCALE_DECIMAL.builder().optional())
+                .field("raw", Schema.BYTES_SCHEMA)
+                .build();
+        Object value = ConnectValues.toConnect(schema, """
+                {"born": 7441, "at": 1709287200123456, "moment": 1709287200123456, "wait": 7200000000,
+                 "amount": -12.5, "raw": "+w=="}""");
+
+        assertThat(print(new RecordColumns(List.of("value"), List.of(), true), record(value)))
+                .isEqualTo("""
+                born,at,moment,wait,amount,none,raw
+                1990-05-17,2024-03-01T10:00:00.123456,2024-03-01T11:00:00.123456+01:00,PT2H,-12.5,,+w==
+                """);
+    }
+
+    @Test
+    void refuses_the_placeholder_for_an_unavailable_value() {
+        assertThatThrownBy(() -> cells("__debezium_unavailable_value"))
+                .hasMessage("field c0 " + UnavailableValue.REASON);
+        assertThatThrownBy(() -> cells(Map.of("text", "__debezium_unavailable_value")))
+                .hasMessage("field c0.text " + UnavailableValue.REASON);
+    }
+
+    @Test
+    void refuses_two_fields_for_one_column() {
+        RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true);
+
+        assertThatThrownBy(() -> print(columns, record(Map.of("a.b", 1, "a", Map.of("b", 2)))))
+                .hasMessageStartingWith("field a.b has the same column as another field");
+    }
+
+    @Test
+    void refuses_text_that_would_be_read_as_null() {
+        assertThatThrownBy(() -> cells(format("UTF-8", "\\N"), "\\N"))
+                .hasMessageEndingWith("set another csv.null.value");
+    }
+
+    @Test
+    void warns_once_for_each_column_and_cause() throws RecordException {
+        List<String> warnings = new ArrayList<>();
+        RowPrinter printer = new RowPrinter(FORMAT, warnings::add);
+        for (String text : Arrays.asList("=1", "@a", null, null)) {
+            Row row = new Row();
+            row.put("note", null, text);
+            printer.row(row);
+        }
+
+        assertThat(warnings).hasSize(2).allMatch(warning -> warning.startsWith("Column 'note' "));
+        assertThat(warnings.get(0)).contains("csv.keep.formulas=true");
+        assertThat(warnings.get(1)).contains("csv.null.value");
+    }
+
+    private static RowFormat format(String charset, String nullText) {
+        return new RowFormat(',', '"', Quotes.MINIMAL, "\n", Charset.forName(charset), nullText, false, FORMAT.zone());
     }
 
     private static String cells(Object... cells) throws RecordException {
@@ -153,14 +225,14 @@ class RowPrinterTest {
         for (int i = 0; i < cells.length; i++) {
             row.put("c" + i, null, cells[i]);
         }
-        return new String(new RowPrinter(format).row(row), format.charset());
+        return new String(new RowPrinter(format, warning -> {}).row(row), format.charset());
     }
 
     private static String print(RecordColumns parts, SinkRecord record) throws RecordException {
         Columns columns = new Columns();
         Row row = new Row();
         parts.read(record, columns, row);
-        RowPrinter printer = new RowPrinter(FORMAT);
+        RowPrinter printer = new RowPrinter(FORMAT, warning -> {});
         return new String(printer.header(columns), StandardCharsets.UTF_8)
                 + new String(printer.row(row), StandardCharsets.UTF_8);
     }

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FieldTypeTest {
 
     private static Object value(String type, String text) throws MalformedRowException {
-        return FieldType.of(type, null, NumberSymbols.PLAIN).parse().value(text);
+        FieldType parsed = FieldType.of(type, null, NumberSymbols.PLAIN);
+        return parsed.value(parsed.schema(false), text);
     }
 
     @ParameterizedTest
@@ -43,9 +44,10 @@ class FieldTypeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"NaN", "nan", "Infinity", "-inf"})
-    void refuses_what_json_would_turn_into_zero(String text) {
-        assertThatThrownBy(() -> value("float64", text))
-                .hasMessage("is no number that a record can hold; csv.null.value=" + text + " makes it null");
+    void takes_nan_and_infinity_only_for_floats(String text) throws MalformedRowException {
+        assertThat(Double.isFinite((Double) value("float64", text))).isFalse();
+        assertThatThrownBy(() -> value("decimal(2)", text))
+                .hasMessageEndingWith("csv.null.value=" + text + " makes it null");
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Date;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +16,14 @@ class TimeFormatTest {
 
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
+    private static Object value(String type, String format, ZoneId zone, String text) throws MalformedRowException {
+        FieldType parsed = FieldType.of(type, TimeFormat.of(format, zone), NumberSymbols.PLAIN);
+        Object value = parsed.value(parsed.schema(false), text);
+        return value instanceof Inexact inexact ? inexact.value() : value;
+    }
+
     private static Instant iso(String text, ZoneId zone) throws MalformedRowException {
-        return Instant.ofEpochMilli(TimeFormat.of("iso-8601", zone).epochMs(text));
+        return Instant.ofEpochMilli((Long) value("int64", "iso-8601", zone, text));
     }
 
     @ParameterizedTest
@@ -72,17 +78,36 @@ class TimeFormatTest {
 
     @Test
     void keeps_the_day_that_is_written() throws MalformedRowException {
-        assertThat(TimeFormat.of("iso-8601", BERLIN).epochDay("2024-03-01T23:00:00-05:00"))
-                .isEqualTo(LocalDate.of(2024, 3, 1).toEpochDay());
-        assertThat(TimeFormat.of("yyyy-MM-dd HH:mm XXX", BERLIN).epochDay("2024-03-01 00:30 +09:00"))
-                .isEqualTo(LocalDate.of(2024, 3, 1).toEpochDay());
+        assertThat(value("date", "iso-8601", BERLIN, "2024-03-01T23:00:00-05:00"))
+                .isEqualTo(Date.from(Instant.parse("2024-03-01T00:00:00Z")));
+        assertThat(value("date", "yyyy-MM-dd HH:mm XXX", BERLIN, "2024-03-01 00:30 +09:00"))
+                .isEqualTo(Date.from(Instant.parse("2024-03-01T00:00:00Z")));
     }
 
     @Test
     void finds_no_time_in_ids_that_were_counted_one_by_one() throws MalformedRowException {
-        TimeFormat snowflake = TimeFormat.of("snowflake", ZoneOffset.UTC);
-        assertThatThrownBy(() -> snowflake.epochMs("20")).hasMessage("is no time as snowflake");
-        assertThatThrownBy(() -> snowflake.epochMs("1234567890")).hasMessage("is no time as snowflake");
-        assertThat(snowflake.epochMs("29700859247")).isEqualTo(1288834981738L);
+        assertThatThrownBy(() -> value("int64", "snowflake", BERLIN, "20")).hasMessage("is no time as snowflake");
+        assertThatThrownBy(() -> value("int64", "snowflake", BERLIN, "1234567890"))
+                .hasMessage("is no time as snowflake");
+        assertThat(value("int64", "snowflake", BERLIN, "29700859247")).isEqualTo(1288834981738L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dd.MM.yyyy          | 30.02.2024          | is no time as dd.MM.yyyy
+            dd.MM.yyyy HH:mm    | 01.03.2024 24:00    | is no time as dd.MM.yyyy HH:mm
+            dd.MM.yyyy HH:mm    | 31.03.2024 02:30    | the clocks of Europe/Berlin skip
+            yyyy-MM-dd hh:mm:ss | 2024-03-01 10:15:00 | hh counts 12 hours
+            yyyy-MM-dd kk:ss    | 2024-03-01 10:15    | is no time as
+            epoch-s             | 9999999999999999    | beyond the range
+            """)
+    void refuses_what_a_pattern_would_change(String format, String text, String reason) {
+        assertThatThrownBy(() -> value("timestamp", format, BERLIN, text)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void reads_a_pattern_that_ends_at_the_hour() throws MalformedRowException {
+        assertThat(value("int64", "yyyy-MM-dd HH", ZoneOffset.UTC, "1970-01-01 01"))
+                .isEqualTo(3_600_000L);
     }
 }

@@ -28,6 +28,7 @@ class TypeSearchTest {
             2024-03-01|2024/3/1                             ; date
             2024-03-01|2024-03-01 10:00                     ; timestamp
             2015-09-30T15:29:03Z|2015-09-30T15:29:03.5+0200 ; timestamp
+            2024-03-01|2024-03-01T1000                      ; timestamp
             1/2/2024|27/8/2024                              ; date d/M/yyyy
             1/2/2024 10:00 pm|8/27/2024 1:05 AM             ; timestamp M/d/yyyy h:mm a
             01.02.2024 10:00:00                             ; timestamp d.M.yyyy H:mm:ss
@@ -50,6 +51,7 @@ class TypeSearchTest {
             numbers that are no numbers    ; NaN|1.0
             letters that could be a number ; 12d|12E5
             one text among numbers         ; 1|2|n/a
+            numbers beyond a double        ; 1.5|1.0e-400
             commas                         ; 1,5|2,5
             """)
     void leaves_as_text(String what, String values) {
@@ -73,11 +75,25 @@ class TypeSearchTest {
     @Test
     void makes_types_that_refuse_what_they_would_change() throws MalformedRowException {
         FieldType whole = FoundType.WHOLE.fieldType(ZoneOffset.UTC, NumberSymbols.PLAIN);
-        assertThat(whole.parse().value("12")).isEqualTo(12L);
-        assertThat(whole.parse().value("12.0")).isEqualTo(12L);
-        assertThatThrownBy(() -> whole.parse().value("007"))
+        assertThat(whole.value(whole.schema(false), "12")).isEqualTo(12L);
+        assertThat(whole.value(whole.schema(false), "12.0")).isEqualTo(12L);
+        assertThatThrownBy(() -> whole.value(whole.schema(false), "007"))
                 .hasMessage("would lose digits as int64, the type of the first rows; field.NAME.type sets another");
-        assertThatThrownBy(() -> whole.parse().value("A7"))
+        assertThatThrownBy(() -> whole.value(whole.schema(false), "A7"))
                 .hasMessage("is no int64, the type of the first rows; field.NAME.type sets another");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            1234,50|7   ; [csv.decimal.char=,]
+            1.234,50    ; [csv.decimal.char=, and csv.thousands.char=.]
+            1,234.50    ; [csv.thousands.char=,]
+            1,234       ; [csv.decimal.char=,, csv.thousands.char=,]
+            1234.50     ; []
+            1,2,3       ; []
+            Lee, Ann    ; []
+            """)
+    void names_the_settings_for_numbers_in_another_format(String values, String settings) {
+        assertThat(TypeSearch.numberSettings("c", List.of(values.split("\\|")))).hasToString(settings);
     }
 }

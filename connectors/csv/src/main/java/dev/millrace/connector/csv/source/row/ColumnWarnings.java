@@ -1,0 +1,43 @@
+package dev.millrace.connector.csv.source.row;
+
+import dev.millrace.connector.values.Printable;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Warns of columns that are not read as they are written: once for each column and cause, in all files of a task. One thread. */
+public final class ColumnWarnings {
+
+    private final Consumer<String> out;
+    private final Set<String> inexact = new HashSet<>();
+    private final Set<String> mixedEmpty = new HashSet<>();
+
+    public ColumnWarnings(Consumer<String> out) {
+        this.out = out;
+    }
+
+    void onInexact(FieldSpec field, Inexact value) {
+        if (inexact.add(field.name())) {
+            warn(field.column(), value.loss() + "; to keep its values, " + value.remedy(field.name()));
+        }
+    }
+
+    public void onMixedEmptyCells(String column) {
+        if (mixedEmpty.add(column)) {
+            warn(
+                    column,
+                    "has empty cells with and without quotes, which are read alike; if those without quotes are"
+                            + " null, set csv.null.field.indicator=EMPTY_SEPARATORS");
+        }
+    }
+
+    /** Warns of numbers in another format. The types of a column are detected only once. */
+    public void onNumbersAsText(String column, List<String> settings) {
+        warn(column, "stays text; if its values are numbers, set " + String.join(" or ", settings));
+    }
+
+    private void warn(String column, String text) {
+        out.accept(Printable.line("Column '" + column + "' " + text));
+    }
+}

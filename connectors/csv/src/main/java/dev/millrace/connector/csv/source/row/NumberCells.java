@@ -1,0 +1,98 @@
+package dev.millrace.connector.csv.source.row;
+
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueType;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+
+/** Reads numbers. */
+final class NumberCells implements FieldType.Parse {
+
+    /** The most digits that an exponent may add. A few bytes such as 1e99999 must not become a huge value. */
+    private static final int EXPONENT_MAX = 1000;
+
+    /** Floats tell all numbers apart that have at most this many characters, and no exponent. */
+    private static final int FLOAT32_LENGTH = 6;
+
+    private static final int FLOAT64_LENGTH = 15;
+
+    /** Digits and the characters that separate them in some countries, without single points. */
+    private static final Pattern GROUPED =
+            Pattern.compile("(?![-+]?[0-9]+[.][0-9]+$)[-+]?[0-9]++([.,' \u00A0\u202F\u2019][0-9]++)++");
+
+    /** A currency, a per cent sign or a quote beside the digits. */
+    private static final Pattern WITH_SIGN = Pattern.compile("[\\p{Sc}%'\"]+ ?[-+0-9.,]+|[-+0-9.,]+ ?[\\p{Sc}%'\"]+");
+
+    private final String name;
+    private final ValueType type;
+    private final NumberSymbols symbols;
+
+    NumberCells(String name, ValueType type, NumberSymbols symbols) {
+        this.name = name;
+        this.type = type;
+        this.symbols = symbols;
+    }
+
+    @Override
+    public Object value(Schema schema, String text) throws MalformedRowException {
+        try {
+            return switch (type) {
+                case INT8 -> Byte.valueOf(symbols.wholePlain(text));
+                case INT16 -> Short.valueOf(symbols.wholePlain(text));
+                case INT32 -> Integer.valueOf(symbols.wholePlain(text));
+                case INT64 -> Long.valueOf(symbols.wholePlain(text));
+                case FLOAT32, FLOAT64 -> floating(schema, text);
+                default -> decimal(schema, symbols.plain(text));
+            };
+        } catch (NumberFormatException | ValueException e) {
+            throw new MalformedRowException("is no " + name + hint(text));
+        }
+    }
+
+    private Object floating(Schema schema, String text) throws ValueException {
+        if (Numbers.notFinite(text) != null) {
+            return FieldType.exact(schema, text);
+        }
+        String plain = symbols.plain(text);
+        boolean isSingle = type == ValueType.FLOAT32;
+        Number nearest = isSingle ? (Number) Float.valueOf(plain) : (Number) Double.valueOf(plain);
+        if (plain.length() <= (isSingle ? FLOAT32_LENGTH : FLOAT64_LENGTH) && !hasExponent(plain)) {
+            return nearest;
+        }
+        try {
+            return FieldType.exact(schema, plain);
+        } catch (ValueException e) {
+            if (nearest.doubleValue() == 0 || Double.isInfinite(nearest.doubleValue())) {
+                throw e;
+            }
+            return new Inexact(nearest, "has more digits than its floating-point type holds", "decimal(SCALE)");
+        }
+    }
+
+    private static Object decimal(Schema schema, String plain) throws ValueException {
+        BigDecimal number = Numbers.toDecimal(plain);
+        if (Math.abs(number.scale()) > plain.length() + EXPONENT_MAX) {
+            throw new NumberFormatException();
+        }
+        return FieldType.exact(schema, number);
+    }
+
+    static boolean hasExponent(String plain) {
+        return plain.indexOf('e') >= 0 || plain.indexOf('E') >= 0;
+    }
+
+    private static String hint(String text) {
+        Double special = Numbers.notFinite(text);
+        if (special != null) {
+            return "; only a float holds " + special + ", and csv.null.value=" + text + " makes it null";
+        }
+        if (GROUPED.matcher(text).matches()) {
+            return "; csv.decimal.char and csv.thousands.char tell how numbers are written";
+        }
+        return WITH_SIGN.matcher(text).matches()
+                ? "; the field's strip setting removes characters around a number"
+                : "";
+    }
+}
