@@ -21,7 +21,7 @@ connectors:
     transforms.paid.condition: value.status == 'paid' && value.amount >= 10
     transforms.totals.type: dev.millrace.connector.transforms.ExpressionMapping
     transforms.totals.set: |
-      value.gross: decimal(2) = value.amount * 1.19
+      value.gross: decimal(2) = decimal(value.amount * 1.19, 2)
       value.payment.card = value.card
       key = value.id
     transforms.totals.remove: value.status, value.card

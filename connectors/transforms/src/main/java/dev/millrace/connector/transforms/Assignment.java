@@ -1,6 +1,8 @@
 package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.NullValue;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -23,11 +25,12 @@ final class Assignment {
     private final RecordPath target;
     private final @Nullable Schema type;
     private final Expression expression;
+    private final ResultValues values;
 
     /** The expression, if it only names a field. That field is copied with its schema. */
     private final @Nullable RecordPath copied;
 
-    private final Fields fields = new Fields();
+    private final FieldAccess fields = new FieldAccess();
 
     Assignment(RecordPath target, @Nullable Schema declared, String expression) {
         if (declared != null && FIXED_TYPES.containsKey(target.root())) {
@@ -35,7 +38,8 @@ final class Assignment {
         }
         this.target = target;
         this.type = declared == null ? FIXED_TYPES.get(target.root()) : declared;
-        this.expression = new Expression(expression);
+        this.expression = new Expression(expression, type != null && ResultSchemas.isTime(type));
+        this.values = new ResultValues(target);
         this.copied = type == null ? RecordPath.find(expression).orElse(null) : null;
     }
 
@@ -63,11 +67,21 @@ final class Assignment {
                 return SchemaAndValue.NULL;
             }
             SchemaAndValue before = target.read(record);
-            Schema schema = type == null && withSchema
-                    ? ResultSchemas.of(result, before == null ? null : before.schema())
-                    : type;
-            return new SchemaAndValue(schema, ResultValues.of(result, schema));
+            Schema schema = type == null && withSchema ? schema(result, before == null ? null : before.schema()) : type;
+            return new SchemaAndValue(schema, values.of(result, schema));
         });
+    }
+
+    /** A time of Debezium that is computed from itself keeps its type, and with that its precision. */
+    private Schema schema(Object result, @Nullable Schema before) {
+        boolean isOwnTime = (result instanceof Instant || result instanceof Duration) && expression.usesAsTime(target);
+        if (isOwnTime
+                && before != null
+                && ResultSchemas.isTime(before)
+                && ResultSchemas.kind(before).equals("int")) {
+            return before;
+        }
+        return ResultSchemas.of(result, before);
     }
 
     /** A field follows the key or value around it. A new key, and a header, follow the value. */
@@ -124,6 +138,6 @@ final class Assignment {
                     schema, schema != null && schema.type() == Schema.Type.STRUCT ? new Struct(schema) : Map.of());
         }
         String name = target.names().get(depth);
-        return fields.with(parent, name, put(Fields.get(parent, name), depth + 1, data, withSchema));
+        return fields.with(parent, name, put(FieldAccess.get(parent, name), depth + 1, data, withSchema));
     }
 }

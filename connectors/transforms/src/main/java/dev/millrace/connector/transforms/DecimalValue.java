@@ -1,11 +1,15 @@
 package dev.millrace.connector.transforms;
 
+import dev.cel.common.exceptions.CelAttributeNotFoundException;
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.values.OpaqueValue;
+import dev.cel.common.values.SelectableValue;
 import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
 
 /** A decimal number in an expression. CEL has no such type, and a double would lose digits. */
-final class DecimalValue extends OpaqueValue {
+sealed class DecimalValue extends OpaqueValue {
 
     static final OpaqueType TYPE = OpaqueType.create("decimal");
 
@@ -16,6 +20,10 @@ final class DecimalValue extends OpaqueValue {
 
     DecimalValue(BigDecimal number) {
         this.number = number;
+    }
+
+    BigDecimal number() {
+        return number;
     }
 
     /** Returns the exact value of a number or text; for a double, that of its shortest text. */
@@ -52,17 +60,39 @@ final class DecimalValue extends OpaqueValue {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof DecimalValue decimal && number.compareTo(decimal.number) == 0;
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return number.stripTrailingZeros().hashCode();
     }
 
     @Override
     public String toString() {
         return exact(this).toPlainString();
+    }
+
+    /** Debezium's decimal with a variable scale, which also has the fields of its struct. */
+    static final class OfStruct extends DecimalValue implements SelectableValue<String> {
+
+        @SuppressWarnings("Immutable") // The map is not changed.
+        private final Map<String, Object> fields;
+
+        OfStruct(BigDecimal number, Map<String, Object> fields) {
+            super(number);
+            this.fields = fields;
+        }
+
+        @Override
+        public Object select(String name) {
+            return find(name).orElseThrow(() -> CelAttributeNotFoundException.forMissingMapKey(name));
+        }
+
+        @Override
+        public Optional<Object> find(String name) {
+            return Optional.ofNullable(fields.get(name));
+        }
     }
 }

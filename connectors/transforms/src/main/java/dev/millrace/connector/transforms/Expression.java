@@ -22,6 +22,7 @@ import dev.cel.validator.validators.RegexLiteralValidator;
 import dev.cel.validator.validators.TimestampLiteralValidator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.DataException;
 
@@ -34,18 +35,24 @@ final class Expression {
     private final String text;
     private final CelType type;
     private final boolean readsValue;
+    private final Set<String> timePaths;
     private final CelRuntime.Program program;
 
-    /** @throws IllegalArgumentException with the position of the first mistake */
-    Expression(String source) {
+    /**
+     * @param isTime whether the result has to be a time
+     * @throws IllegalArgumentException with the position of the first mistake
+     */
+    Expression(String source, boolean isTime) {
         text = source.strip().replaceAll("\\s+", " ");
         try {
-            CelAbstractSyntaxTree tree = CEL.check(
-                            DecimalEquality.rewrite(CEL.parse(source.strip()).getAst()))
-                    .getAst();
+            TimeOperands times = new TimeOperands(CEL.parse(source.strip()).getAst(), isTime);
+            timePaths = times.paths();
+            CelAbstractSyntaxTree tree =
+                    CEL.check(DecimalEquality.rewrite(times.rewritten())).getAst();
             type = tree.getResultType();
             readsValue = tree.getReferenceMap().values().stream()
-                    .anyMatch(reference -> reference.name().equals("value"));
+                    .anyMatch(reference ->
+                            Set.of("value", TimeOperands.TWIN + "value").contains(reference.name()));
             program = CEL.createProgram(checkLiterals(tree));
         } catch (CelValidationException e) {
             CelIssue issue = e.getErrors().get(0);
@@ -62,7 +69,7 @@ final class Expression {
     }
 
     static Expression condition(String source) {
-        Expression condition = new Expression(source);
+        Expression condition = new Expression(source, false);
         if (!condition.type.equals(SimpleType.BOOL) && !condition.type.equals(SimpleType.DYN)) {
             throw new IllegalArgumentException("'" + condition.text + "' has type " + condition.type.name()
                     + ": write a condition that is true or false");
@@ -106,6 +113,7 @@ final class Expression {
                 .addVar("topic", SimpleType.STRING)
                 .addVar("headers", MapType.create(SimpleType.STRING, SimpleType.DYN));
         List.of("key", "value", "partition", "timestamp").forEach(name -> cel.addVar(name, SimpleType.DYN));
+        TimeOperands.VARIABLES.forEach(name -> cel.addVar(TimeOperands.TWIN + name, SimpleType.DYN));
         new NumberFunctions(cel).add();
         return cel.build();
     }
@@ -132,6 +140,10 @@ final class Expression {
                                     .replaceAll("^evaluation error( at <input>:\\d+)?: | Overload candidates: .*", ""),
                     e.getCause());
         }
+    }
+
+    boolean usesAsTime(RecordPath field) {
+        return timePaths.contains(field.toString());
     }
 
     boolean test(ConnectRecord<?> record, boolean forTombstone) {

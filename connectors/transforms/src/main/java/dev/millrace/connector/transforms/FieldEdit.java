@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldEdit {
 
     private final RecordPath path;
-    private final Fields fields = new Fields();
+    private final FieldAccess fields = new FieldAccess();
 
     interface Change {
         /** Returns the new field, or null to remove it. Without a value, only the schema counts. */
@@ -43,7 +43,7 @@ final class FieldEdit {
     private SchemaAndValue edit(SchemaAndValue data, int depth, Change change) {
         String name = path.names().get(depth);
         return eachItem(data, parent -> {
-            SchemaAndValue field = Fields.get(parent, name);
+            SchemaAndValue field = FieldAccess.get(parent, name);
             return field == null
                     ? parent
                     : fields.with(

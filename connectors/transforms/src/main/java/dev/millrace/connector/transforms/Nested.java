@@ -110,7 +110,7 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
         }
         SchemaAndValue changed = new SchemaAndValue(result.valueSchema(), result.value());
         if (data.schema() != null) {
-            changed = data.schema().isOptional() ? Fields.optional(changed) : changed;
+            changed = data.schema().isOptional() ? FieldAccess.optional(changed) : changed;
             schemas.put(data.schema(), changed.schema());
         }
         return changed;

@@ -11,6 +11,9 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +100,15 @@ final class NumberFunctions {
                 DecimalValue.class);
         function("fromMillis", Instant.class, args -> Instant.ofEpochMilli((Long) args[0]), Long.class);
         function("toMillis", Long.class, args -> ((Instant) args[0]).toEpochMilli(), Instant.class);
+        function("startOfDay", Instant.class, args -> ((Instant) args[0]).truncatedTo(ChronoUnit.DAYS), Instant.class);
+        function(
+                "timeOfDay",
+                Instant.class,
+                args -> ((Instant) args[0])
+                        .atOffset(ZoneOffset.UTC)
+                        .with(LocalDate.EPOCH)
+                        .toInstant(),
+                Instant.class);
     }
 
     private void arithmetic(String operator, BinaryOperator<BigDecimal> exact, DoubleBinaryOperator approximate) {

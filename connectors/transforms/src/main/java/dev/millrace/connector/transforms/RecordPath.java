@@ -83,9 +83,9 @@ record RecordPath(String root, List<String> names) {
         for (int i = 0; data != null && i < names.size(); i++) {
             optional |= data.value() == null
                     || (i > 0 && data.schema() != null && data.schema().isOptional());
-            data = Fields.get(data, names.get(i));
+            data = FieldAccess.get(data, names.get(i));
         }
-        return data != null && optional ? Fields.optional(data) : data;
+        return data != null && optional ? FieldAccess.optional(data) : data;
     }
 
     @Override

@@ -3,16 +3,30 @@ package dev.millrace.connector.transforms;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
@@ -33,39 +47,74 @@ final class RecordVariables implements CelVariableResolver {
     }
 
     private @Nullable Object convert(String name) {
-        return switch (name) {
-            case "key" -> toCel(record.key());
-            case "value" -> toCel(record.value());
-            case "topic" -> toCel(record.topic());
-            case "partition" -> toCel(record.kafkaPartition());
+        boolean withTimes = name.startsWith(TimeOperands.TWIN);
+        return switch (withTimes ? name.substring(TimeOperands.TWIN.length()) : name) {
+            case "key" -> toCel(record.keySchema(), record.key(), withTimes);
+            case "value" -> toCel(record.valueSchema(), record.value(), withTimes);
+            case "topic" -> toCel(null, record.topic(), false);
+            case "partition" -> toCel(null, record.kafkaPartition(), false);
             case "timestamp" ->
                 record.timestamp() == null ? NullValue.NULL_VALUE : Instant.ofEpochMilli(record.timestamp());
             case "headers" -> {
                 Map<String, Object> headers = new LinkedHashMap<>();
-                record.headers().forEach(header -> headers.put(header.key(), toCel(header.value())));
+                record.headers()
+                        .forEach(
+                                header -> headers.put(header.key(), toCel(header.schema(), header.value(), withTimes)));
                 yield headers;
             }
             default -> null;
         };
     }
 
-    private static Object toCel(@Nullable Object value) {
+    /** @param withTimes whether Debezium's times are timestamps and durations, instead of numbers and text */
+    private static Object toCel(@Nullable Schema schema, @Nullable Object value, boolean withTimes) {
         if (value == null) {
             return NullValue.NULL_VALUE;
         }
         if (value instanceof Struct struct) {
             Map<String, Object> fields = new LinkedHashMap<>();
-            struct.schema().fields().forEach(field -> fields.put(field.name(), toCel(Fields.value(struct, field))));
-            return fields;
+            for (Field field : struct.schema().fields()) {
+                fields.put(field.name(), toCel(field.schema(), Fields.value(struct, field), withTimes));
+            }
+            return ValueText.isNested(struct) ? fields : decimal(struct, fields);
         }
+        Schema items = schema != null && !schema.type().isPrimitive() && schema.type() != Schema.Type.STRUCT
+                ? schema.valueSchema()
+                : null;
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> entries = new LinkedHashMap<>();
-            map.forEach((key, item) -> entries.put(toCel(key), toCel(item)));
+            map.forEach((key, item) -> entries.put(toCel(null, key, false), toCel(items, item, withTimes)));
             return entries;
         }
-        return value instanceof List<?> list
-                ? list.stream().map(RecordVariables::toCel).toList()
-                : scalar(value);
+        if (value instanceof List<?> list) {
+            return list.stream().map(item -> toCel(items, item, withTimes)).toList();
+        }
+        return withTimes && schema != null && ResultSchemas.isTime(schema) ? time(schema, value) : scalar(value);
+    }
+
+    private static Object decimal(Struct struct, Map<String, Object> fields) {
+        try {
+            return new DecimalValue.OfStruct(
+                    Numbers.toDecimal(Objects.requireNonNull(ConnectValues.toJava(struct.schema(), struct))), fields);
+        } catch (ValueException e) {
+            return fields; // Only an expression that computes with it fails.
+        }
+    }
+
+    /** Returns a timestamp or a duration. A time of day is on the first day of 1970, as in Connect. */
+    private static Object time(Schema schema, Object value) {
+        try {
+            Object time = Objects.requireNonNull(ConnectValues.toJava(schema, value));
+            if (time instanceof LocalTime local) {
+                return local.atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
+            }
+            if (time instanceof OffsetTime zoned) {
+                return zoned.atDate(LocalDate.EPOCH).toInstant();
+            }
+            return time instanceof Duration || Times.isInfinite(time) ? time : Times.toInstant(time, ZoneOffset.UTC);
+        } catch (ValueException e) {
+            return e.getMessage(); // Only an expression that computes with it fails.
+        }
     }
 
     @SuppressWarnings("JavaUtilDate") // Connect's type for times. Its SQL subclasses refuse toInstant.

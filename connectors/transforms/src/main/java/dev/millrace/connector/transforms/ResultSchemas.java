@@ -2,19 +2,18 @@ package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.TypeNames;
+import dev.millrace.connector.values.ValueType;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,9 @@ final class ResultSchemas {
 
     static final Set<String> NUMBERS = Set.of("int", "double", "decimal");
 
-    private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d{1,3})\\)");
+    private static final Set<LogicalType> CONNECT_TIMES =
+            EnumSet.of(LogicalType.CONNECT_DATE, LogicalType.CONNECT_TIME, LogicalType.CONNECT_TIMESTAMP);
+    private static final Schema VARIABLE_SCALE_DECIMAL = named("decimal");
     private static final Map<Class<?>, Schema> SCALARS = Map.of(
             String.class,
             Schema.OPTIONAL_STRING_SCHEMA,
@@ -43,34 +44,16 @@ final class ResultSchemas {
 
     /** Returns the schema of a declared type. */
     static Schema named(String name) {
-        if (name.startsWith("[") && name.endsWith("]")) {
-            return SchemaBuilder.array(named(name.substring(1, name.length() - 1)))
-                    .optional()
-                    .build();
-        }
-        Matcher decimal = DECIMAL.matcher(name);
-        if (decimal.matches()) {
-            return Decimal.builder(Integer.parseInt(decimal.group(1)))
-                    .optional()
-                    .build();
-        }
-        SchemaBuilder scalar =
-                switch (name) {
-                    case "timestamp" -> Timestamp.builder();
-                    case "date" -> Date.builder();
-                    case "time" -> Time.builder();
-                    default ->
-                        Arrays.stream(Schema.Type.values())
-                                .filter(type ->
-                                        type.isPrimitive() && type.getName().equals(name))
-                                .findFirst()
-                                .map(SchemaBuilder::type)
-                                .orElseThrow(
-                                        () -> new IllegalArgumentException(
-                                                "unknown type '" + name
-                                                        + "'; there are string, boolean, int8 to int64, float32, float64, bytes, decimal(SCALE), timestamp, date, time and [TYPE]"));
-                };
-        return scalar.optional().build();
+        return TypeNames.builder(name).optional().build();
+    }
+
+    /** Returns whether values of a schema, or the items of its lists, are dates, times or durations. */
+    static boolean isTime(Schema schema) {
+        return switch (ValueType.of(schema)) {
+            case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> true;
+            case ARRAY -> isTime(schema.valueSchema());
+            default -> false;
+        };
     }
 
     /** Returns the schema that the field had before if the result fits it, else the result's own. */
@@ -101,8 +84,9 @@ final class ResultSchemas {
             };
         }
         String kind = kind(schema);
-        if (result instanceof DecimalValue) {
-            return kind.equals("decimal") && DecimalValue.exact(result).scale() <= scale(schema);
+        if (result instanceof DecimalValue decimal) {
+            Integer scale = scale(schema);
+            return kind.equals("decimal") && (scale == null || decimal.number().scale() <= scale);
         }
         return kind.equals(kind(own(result, null))) || (result instanceof Long && NUMBERS.contains(kind));
     }
@@ -113,21 +97,22 @@ final class ResultSchemas {
                 throw new DataException(
                         "null and an empty list have no type: declare one, as in value.note: string = ...");
             }
-            return Fields.optional(before);
+            return FieldAccess.optional(before);
         }
         if (result instanceof List<?> list) {
             return SchemaBuilder.array(ofItems(list)).optional().build();
         }
         if (result instanceof Map<?, ?> map) {
             SchemaBuilder struct = SchemaBuilder.struct().optional();
-            map.forEach(
-                    (name, item) -> struct.field(name.toString(), of(item, Fields.schema(before, name.toString()))));
+            map.forEach((name, item) ->
+                    struct.field(name.toString(), of(item, FieldAccess.schema(before, name.toString()))));
             return struct.build();
         }
-        if (result instanceof DecimalValue) {
-            return Decimal.builder(DecimalValue.exact(result).scale())
-                    .optional()
-                    .build();
+        if (result instanceof DecimalValue.OfStruct) {
+            return VARIABLE_SCALE_DECIMAL;
+        }
+        if (result instanceof DecimalValue decimal) {
+            return Decimal.builder(decimal.number().scale()).optional().build();
         }
         return Optional.ofNullable(SCALARS.get(result.getClass()))
                 .orElseThrow(() -> new DataException("a record cannot hold a "
@@ -146,21 +131,26 @@ final class ResultSchemas {
         return items;
     }
 
-    /** Returns the type that values of a schema have in an expression. */
+    /** Returns the type that values of a schema have in an expression. Debezium's times are numbers or text. */
     static String kind(Schema schema) {
-        return switch (String.valueOf(schema.name())) {
-            case Decimal.LOGICAL_NAME -> "decimal";
-            case Timestamp.LOGICAL_NAME, Date.LOGICAL_NAME, Time.LOGICAL_NAME -> "timestamp";
-            default ->
-                switch (schema.type()) {
-                    case INT8, INT16, INT32, INT64 -> "int";
-                    case FLOAT32, FLOAT64 -> "double";
-                    default -> schema.type().getName();
-                };
+        LogicalType logical = LogicalType.of(schema);
+        if (logical != null && CONNECT_TIMES.contains(logical)) {
+            return "timestamp";
+        }
+        if (ValueType.of(schema) == ValueType.DECIMAL) {
+            return "decimal";
+        }
+        return switch (schema.type()) {
+            case INT8, INT16, INT32, INT64 -> "int";
+            case FLOAT32, FLOAT64 -> "double";
+            default -> schema.type().getName();
         };
     }
 
-    static int scale(Schema decimal) {
-        return Integer.parseInt(decimal.parameters().get(Decimal.SCALE_FIELD));
+    /** Returns the scale of a decimal type; null if each value has its own. */
+    static @Nullable Integer scale(Schema decimal) {
+        return LogicalType.of(decimal) == LogicalType.CONNECT_DECIMAL
+                ? Integer.valueOf(decimal.parameters().get(Decimal.SCALE_FIELD))
+                : null;
     }
 }

@@ -2,30 +2,52 @@ package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueType;
+import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.connect.data.Date;
+import java.util.Set;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Converts the results of expressions to Connect data. */
+/**
+ * Converts the results of an assignment to Connect data. A result that a float, a decimal's scale or one of Connect's times holds
+ * only in part is rounded with a warning; any other loss fails the record. One thread only.
+ */
 final class ResultValues {
 
-    private static final long DAY_MS = 86_400_000;
+    private static final Logger LOG = LoggerFactory.getLogger(ResultValues.class);
 
-    private ResultValues() {}
+    private final RecordPath target;
+    private final Set<String> warned = new HashSet<>();
+
+    ResultValues(RecordPath target) {
+        this.target = target;
+    }
 
     /** Converts a result to a schema's type, or to its own type without a schema. */
-    static @Nullable Object of(Object result, @Nullable Schema schema) {
+    @Nullable
+    Object of(Object result, @Nullable Schema schema) {
         if (result instanceof NullValue) {
             return null;
         }
@@ -52,7 +74,15 @@ final class ResultValues {
         return scalar(result, schema == null ? ResultSchemas.of(result, null) : schema);
     }
 
-    private static Object scalar(Object result, Schema schema) {
+    private @Nullable Object scalar(Object result, Schema schema) {
+        try {
+            if ((result instanceof Instant || result instanceof Duration) && ResultSchemas.isTime(schema)) {
+                return ConnectValues.toConnect(
+                        schema, result instanceof Instant instant ? time(instant, schema) : result);
+            }
+        } catch (ValueException e) {
+            throw new DataException("the result " + e.reason() + ": declare another type", e);
+        }
         String wanted = ResultSchemas.kind(schema);
         String actual = ResultSchemas.kind(ResultSchemas.of(result, null));
         if (!wanted.equals(actual)
@@ -60,39 +90,100 @@ final class ResultValues {
             throw new DataException(
                     "the result has type " + actual + " instead of " + wanted + ": convert it in the expression");
         }
-        if (result instanceof Instant instant) {
-            long timeOfDayMs = Math.floorMod(instant.toEpochMilli(), DAY_MS);
-            return Timestamp.toLogical(
-                    Timestamp.SCHEMA,
-                    switch (schema.name()) {
-                        case Date.LOGICAL_NAME -> instant.toEpochMilli() - timeOfDayMs;
-                        case Time.LOGICAL_NAME -> timeOfDayMs;
-                        default -> instant.toEpochMilli();
-                    });
-        }
         if (result instanceof CelByteString bytes) {
             return bytes.toByteArray();
         }
+        if (!ResultSchemas.NUMBERS.contains(wanted)) {
+            return result;
+        }
         try {
-            return ResultSchemas.NUMBERS.contains(wanted) ? number(result, schema) : result;
-        } catch (ArithmeticException | NumberFormatException e) {
+            return number(result instanceof DecimalValue decimal ? decimal.number() : (Number) result, schema);
+        } catch (ValueException e) {
             throw new DataException(
                     "the result does not fit "
-                            + (wanted.equals("int") ? schema.type().getName() : wanted) + ": declare another type",
+                            + (wanted.equals("decimal") ? wanted : schema.type().getName()) + ", as it " + e.reason()
+                            + ": declare another type",
                     e);
         }
     }
 
-    private static Object number(Object result, Schema schema) {
+    /** Returns the part of a timestamp that a schema takes. */
+    private Object time(Instant instant, Schema schema) {
+        LogicalType type = LogicalType.of(schema);
+        LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+        if (type == LogicalType.CONNECT_DATE) {
+            if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+                warnOnce("loses its time of day: declare timestamp, or drop it with startOfDay(x)");
+            }
+            return time.toLocalDate();
+        }
+        if (type == LogicalType.CONNECT_TIMESTAMP || type == LogicalType.CONNECT_TIME) {
+            time = time.truncatedTo(ChronoUnit.MILLIS);
+            // A record's own timestamp has no finer type.
+            if (!time.toInstant(ZoneOffset.UTC).equals(instant)
+                    && !target.root().equals("timestamp")) {
+                onRounded(
+                        "is cut to milliseconds: declare timestamp(6) or time(6), or cut it with fromMillis(toMillis(x))");
+            }
+        }
+        boolean hasDate = !time.toLocalDate().equals(LocalDate.EPOCH);
+        if (type == LogicalType.CONNECT_TIME && hasDate) {
+            warnOnce("loses its date: declare timestamp, or drop it with timeOfDay(x)");
+            return time.toLocalTime();
+        }
+        return ValueType.of(schema) == ValueType.TIME && !hasDate ? time.toLocalTime() : time;
+    }
+
+    private @Nullable Object number(Number number, Schema schema) throws ValueException {
         return switch (schema.type()) {
-            case INT8 -> DecimalValue.exact(result).byteValueExact();
-            case INT16 -> DecimalValue.exact(result).shortValueExact();
-            case INT32 -> DecimalValue.exact(result).intValueExact();
-            case INT64 ->
-                result instanceof Long ? result : DecimalValue.exact(result).longValueExact();
-            case FLOAT32 -> Float.valueOf(result.toString());
-            case FLOAT64 -> result instanceof Double ? result : Double.valueOf(result.toString());
-            default -> DecimalValue.exact(result).setScale(ResultSchemas.scale(schema), RoundingMode.HALF_UP);
+            case INT8 -> Byte.valueOf(Numbers.toInt8(number));
+            case INT16 -> Short.valueOf(Numbers.toInt16(number));
+            case INT32 -> Integer.valueOf(Numbers.toInt32(number));
+            case INT64 -> Long.valueOf(Numbers.toInt64(number));
+            case FLOAT32, FLOAT64 -> floating(number, schema);
+            default -> ConnectValues.toConnect(schema, decimal(number, schema));
         };
+    }
+
+    private @Nullable Object floating(Number number, Schema schema) throws ValueException {
+        try {
+            return ConnectValues.toConnect(schema, number);
+        } catch (ValueException e) {
+            boolean isSingle = schema.type() == Schema.Type.FLOAT32;
+            Number nearest =
+                    isSingle ? (Number) Float.valueOf(number.toString()) : (Number) Double.valueOf(number.toString());
+            if (nearest.doubleValue() == 0 || Double.isInfinite(nearest.doubleValue())) {
+                throw e;
+            }
+            onRounded(
+                    isSingle
+                            ? "is rounded to float32: declare float64 or decimal"
+                            : "is rounded to float64: declare decimal, or round it with double(x)");
+            return nearest;
+        }
+    }
+
+    private BigDecimal decimal(Number number, Schema schema) throws ValueException {
+        BigDecimal exact = Numbers.toDecimal(number);
+        Integer scale = ResultSchemas.scale(schema);
+        BigDecimal rounded = scale == null ? exact : exact.setScale(scale, RoundingMode.HALF_UP);
+        if (rounded.compareTo(exact) != 0) {
+            onRounded("is rounded to the scale of its type: declare a larger one, or round it with decimal(x, SCALE)");
+        }
+        return rounded;
+    }
+
+    /** Rounding could make different keys equal. */
+    private void onRounded(String loss) {
+        if (target.root().equals("key")) {
+            throw new DataException("a key must be exact, and this one " + loss);
+        }
+        warnOnce(loss);
+    }
+
+    private void warnOnce(String loss) {
+        if (warned.add(loss)) {
+            LOG.warn("The result for {} {}", target, loss);
+        }
     }
 }

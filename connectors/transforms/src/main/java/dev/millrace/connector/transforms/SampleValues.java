@@ -1,5 +1,7 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.ValueException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +29,15 @@ final class SampleValues {
             case "boolean" -> false;
             case "bytes" -> new byte[0];
             case "timestamp" -> Timestamp.toLogical(Timestamp.SCHEMA, 0);
-            default -> Objects.requireNonNull(ResultValues.of(0L, schema));
+            default -> zero(schema);
         };
+    }
+
+    private static Object zero(Schema schema) {
+        try {
+            return Objects.requireNonNull(ConnectValues.toConnect(schema, 0L));
+        } catch (ValueException e) {
+            throw new IllegalStateException("each type of number has a zero", e);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.connector.values.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of structs and maps, and copies them with one field changed. One thread only. */
-final class Fields {
+final class FieldAccess {
 
     private static final int SCHEMAS_MAX = 64;
 
@@ -24,11 +25,6 @@ final class Fields {
 
     private record Change(
             Schema struct, String name, @Nullable Schema field) {}
-
-    /** Returns a field's value. Only a required field falls back to its default. */
-    static @Nullable Object value(Struct struct, Field field) {
-        return field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
-    }
 
     static @Nullable Schema schema(@Nullable Schema parent, String name) {
         if (parent != null && parent.type() == Schema.Type.MAP) {
@@ -49,7 +45,7 @@ final class Fields {
                 : new SchemaAndValue(
                         schema,
                         parent.value() instanceof Struct struct
-                                ? value(struct, struct.schema().field(name))
+                                ? Fields.value(struct, struct.schema().field(name))
                                 : null);
     }
 
@@ -66,7 +62,7 @@ final class Fields {
                         each,
                         field != null && each.name().equals(name)
                                 ? field.value()
-                                : value(struct, struct.schema().field(each.name())));
+                                : Fields.value(struct, struct.schema().field(each.name())));
             }
             return new SchemaAndValue(schema, copy);
         }
@@ -140,7 +136,7 @@ final class Fields {
             return new SchemaAndValue(schema, data.value());
         }
         Struct copy = new Struct(schema);
-        schema.fields().forEach(field -> copy.put(field, value(struct, field)));
+        schema.fields().forEach(field -> copy.put(field, Fields.value(struct, field)));
         return new SchemaAndValue(schema, copy);
     }
 }
