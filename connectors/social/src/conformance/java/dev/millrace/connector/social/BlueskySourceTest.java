@@ -27,11 +27,10 @@ class BlueskySourceTest extends NetworkContract<LocalJetstream> {
 
     @Test
     void keeps_the_connection_of_quiet_accounts_while_pings_are_answered() {
-        connected("bluesky.dids=did:plc:ada", "read.timeout.ms=1500");
+        connected("bluesky.dids=did:plc:ada", "read.timeout.ms=1000");
 
-        RunningTask.waitUntil(() -> server.pings.get() >= 2);
-
-        assertThat(server.streamRequests()).hasSize(1);
+        // A ping is sent after half the timeout, so the third shows that the connection has outlasted it.
+        RunningTask.waitUntil(() -> server.pings.values().stream().anyMatch(pings -> pings >= 3));
     }
 
     @Test

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.java_websocket.WebSocket;
@@ -21,7 +21,7 @@ final class LocalJetstream extends WebSocketServer implements LocalNetwork {
     private static final Pattern CURSOR = Pattern.compile("cursor=(\\d+)");
 
     final List<String> options = new CopyOnWriteArrayList<>();
-    final AtomicInteger pings = new AtomicInteger();
+    final Map<WebSocket, Integer> pings = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final TreeMap<Long, String> events = new TreeMap<>();
@@ -104,7 +104,7 @@ final class LocalJetstream extends WebSocketServer implements LocalNetwork {
 
     @Override
     public void onWebsocketPing(WebSocket client, Framedata ping) {
-        pings.incrementAndGet();
+        pings.merge(client, 1, Integer::sum);
         super.onWebsocketPing(client, ping);
     }
 

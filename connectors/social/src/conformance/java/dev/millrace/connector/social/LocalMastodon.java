@@ -10,15 +10,18 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Mastodon's public timeline, as a stream and in pages. */
+/** Mastodon's public timeline and the list 7, as a stream and in pages. */
 final class LocalMastodon extends LocalHttpNetwork {
 
     volatile String streamingUrl = "";
+    volatile String liveFeeds = "public";
+    volatile boolean mayReadLists = true;
     volatile Runnable beforeStream = () -> {};
     volatile Runnable afterStream = () -> {};
-    final Queue<Map<String, String>> pageHeaders = new ConcurrentLinkedQueue<>();
+    final Queue<Supplier<Map<String, String>>> pageHeaders = new ConcurrentLinkedQueue<>();
 
     private final TreeMap<Long, String> statuses = new TreeMap<>();
 
@@ -50,11 +53,24 @@ final class LocalMastodon extends LocalHttpNetwork {
                 respond(
                         exchange,
                         200,
-                        Json.write(Map.of("configuration", Map.of("urls", Map.of("streaming", streamingUrl)))));
+                        Json.write(Map.of(
+                                "configuration",
+                                Map.of(
+                                        "urls",
+                                        Map.of("streaming", streamingUrl),
+                                        "timelines_access",
+                                        Map.of("live_feeds", Map.of("local", liveFeeds, "remote", liveFeeds))))));
             case "/api/v1/instance" ->
                 respond(exchange, 200, Json.write(Map.of("urls", Map.of("streaming_api", streamingUrl))));
             case "/api/v1/timelines/public" -> page(exchange, query);
-            case "/api/v1/streaming/public" -> {
+            case "/api/v1/timelines/list/7" -> {
+                if (mayReadLists) {
+                    page(exchange, query);
+                } else {
+                    respond(exchange, 403, "{\"error\":\"This action is outside the authorized scopes\"}");
+                }
+            }
+            case "/api/v1/streaming/public", "/api/v1/streaming/list" -> {
                 beforeStream.run();
                 openStream(exchange, ":)\n");
                 afterStream.run();
@@ -65,7 +81,7 @@ final class LocalMastodon extends LocalHttpNetwork {
 
     private void page(HttpExchange exchange, Map<String, String> query) throws IOException {
         if (!pageHeaders.isEmpty()) {
-            pageHeaders.remove().forEach(exchange.getResponseHeaders()::add);
+            pageHeaders.remove().get().forEach(exchange.getResponseHeaders()::add);
         }
         Set<Long> ids = query.containsKey("min_id")
                 ? statuses.tailMap(Long.parseLong(query.get("min_id")), false).keySet()

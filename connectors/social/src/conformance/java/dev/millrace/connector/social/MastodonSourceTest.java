@@ -3,6 +3,8 @@ package dev.millrace.connector.social;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.social.source.mastodon.MastodonFeed;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ class MastodonSourceTest extends NetworkContract<LocalMastodon> {
     @Test
     void waits_between_pages_when_the_rate_limit_is_used_up() {
         produce(0, 50);
-        server.pageHeaders.add(Map.of(
+        server.pageHeaders.add(() -> Map.of(
                 "X-RateLimit-Remaining",
                 "0",
                 "X-RateLimit-Reset",
@@ -69,6 +71,37 @@ class MastodonSourceTest extends NetworkContract<LocalMastodon> {
                 .hasNoCause()
                 .hasMessageEndingWith("answered 401 (Invalid: Bearer [hidden]): set access.token to a valid token");
         assertThat(task.delaysMs).isEmpty();
+    }
+
+    @Test
+    void reads_a_list() {
+        RunningTask task = connected("mastodon.timeline=list:7");
+        server.publish(1);
+
+        assertThat(task.numbers(1)).containsExactly(1);
+    }
+
+    @Test
+    void fails_at_the_start_with_a_token_that_could_not_read_the_gaps_of_a_list() {
+        server.mayReadLists = false;
+
+        assertThatThrownBy(() -> started("mastodon.timeline=list:7").read(1)).hasMessageEndingWith("read:lists");
+        assertThat(server.streamRequests()).isEmpty();
+    }
+
+    @Test
+    void warns_once_of_a_disabled_feed() {
+        server.liveFeeds = "disabled";
+        try (var warnings = new LoggedWarnings(MastodonFeed.class)) {
+            connected();
+            server.endStreams();
+            RunningTask.waitUntil(() -> server.streamRequests().size() == 2);
+
+            assertThat(warnings.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("has disabled the local and remote posts of the timeline public");
+        }
     }
 
     @Test

@@ -2,13 +2,11 @@ package dev.millrace.connector.social;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.contract.Connection;
 import dev.millrace.connector.contract.SourceConnectorContract;
 import dev.millrace.connector.contract.TcpProxy;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** The connector contract, and the promises that hold for every network. */
 abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorContract {
+
+    /** A client can miss a cut connection until its timeout. */
+    private static final String NOTICES_CUTS = "read.timeout.ms=3000";
 
     final N server;
     final TcpProxy proxy;
@@ -71,8 +72,11 @@ abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorCo
         return RunningTask.number(record);
     }
 
+    /** Starts a task that no slow machine makes reconnect, unless the overrides have a timeout. */
     RunningTask started(String... overrides) {
-        var task = new RunningTask(server.settings(proxy.port()), overrides);
+        Map<String, String> settings = new HashMap<>(server.settings(proxy.port()));
+        settings.put("read.timeout.ms", "600000");
+        var task = new RunningTask(settings, overrides);
         tasks.add(task);
         return task;
     }
@@ -101,7 +105,7 @@ abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorCo
 
     @Test
     void recovers_an_overtaken_post_after_a_lost_connection() {
-        RunningTask task = connected();
+        RunningTask task = connected(NOTICES_CUTS);
         List.of(1, 3).forEach(server::publish);
         task.read(2);
 
@@ -114,11 +118,13 @@ abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorCo
 
     @Test
     void recovers_a_gap_before_the_first_post() {
-        RunningTask task = connected("malformed.messages=dead-letter", "malformed.messages.topic=bad");
+        RunningTask task = connected("malformed.messages=dead-letter", "malformed.messages.topic=bad", NOTICES_CUTS);
         // The dead letter proves that the stream is open for the client too. Before that, it silently repeats its
         // request.
-        server.send("not a post");
-        task.read(1);
+        RunningTask.waitUntil(() -> {
+            server.send("not a post");
+            return task.readsRecords();
+        });
 
         proxy.cut();
         server.publish(1);
@@ -157,9 +163,9 @@ abstract class NetworkContract<N extends LocalNetwork> extends SourceConnectorCo
     void closes_its_connection_when_it_stops() {
         connected().close();
 
-        await().pollInterval(Duration.ofMillis(5)).untilAsserted(() -> {
+        RunningTask.waitUntil(() -> {
             server.publish(1);
-            assertThat(server.openStreams()).isZero();
+            return server.openStreams() == 0;
         });
     }
 

@@ -43,7 +43,10 @@ public final class RunningTask implements SourceTaskContext, OffsetStorageReader
     }
 
     public static void waitUntil(java.util.concurrent.Callable<Boolean> condition) {
-        await().pollInSameThread().pollInterval(Duration.ofMillis(2)).until(condition);
+        await()
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(2))
+                .until(condition);
     }
 
     /** Polls until there are at least this many records. */
@@ -54,6 +57,11 @@ public final class RunningTask implements SourceTaskContext, OffsetStorageReader
             return records.size() >= count;
         });
         return records;
+    }
+
+    /** Polls once. */
+    boolean readsRecords() throws InterruptedException {
+        return task.poll() != null;
     }
 
     List<Integer> numbers(int count) {

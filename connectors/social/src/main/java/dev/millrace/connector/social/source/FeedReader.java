@@ -51,11 +51,14 @@ public final class FeedReader {
      */
     public void run() throws InterruptedException {
         long workedMs = time.nowMs();
+        boolean hasWarned = false;
         while (true) {
             var attempt = new Attempt();
             DisconnectException end = attempt.read();
             hasGap = true;
-            if (attempt.hasWorked()) {
+            boolean hasWorked = attempt.hasWorked();
+            if (hasWorked) {
+                hasWarned = false;
                 backoff.reset();
                 workedMs = time.nowMs();
             } else if (time.nowMs() - workedMs >= config.reconnectTimeoutMs()) {
@@ -64,7 +67,14 @@ public final class FeedReader {
                                 + end.getMessage() + "): check url and the network, or raise reconnect.timeout.ms");
             }
             long delayMs = backoff.nextDelayMs(end);
-            LOG.warn(
+            if (!hasWorked && !hasWarned) {
+                hasWarned = true;
+                LOG.warn(
+                        "No working connection to {} ({}); the task keeps trying, so check url and the network if this lasts",
+                        config.url(),
+                        end.getMessage());
+            }
+            LOG.info(
                     "Feed disconnected: connector={} url={} retryInMs={} error={}",
                     config.connectorName(),
                     config.url(),

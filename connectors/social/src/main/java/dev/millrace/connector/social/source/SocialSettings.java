@@ -58,8 +58,8 @@ public final class SocialSettings {
                         ConfigDef.Type.PASSWORD,
                         null,
                         Importance.HIGH,
-                        "For Mastodon, a user's access token with the scope read:statuses. For X, the app's bearer token."
-                                + " Bluesky needs none.")
+                        "For Mastodon, a user's access token with the scope read:statuses, and read:lists for a list. For X,"
+                                + " the app's bearer token. Bluesky needs none.")
                 .define(
                         LOOKBACK,
                         ConfigDef.Type.LONG,

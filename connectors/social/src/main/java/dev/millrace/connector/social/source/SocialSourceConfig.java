@@ -128,7 +128,7 @@ public final class SocialSourceConfig extends AbstractConfig {
                 time);
         return switch (network) {
             case BLUESKY -> new BlueskyFeed(client, url, getList(SocialSettings.DIDS));
-            case MASTODON -> new MastodonFeed(client, url, timeline, lengthMax);
+            case MASTODON -> new MastodonFeed(client, url, timeline, lengthMax, time);
             case X -> new XFeed(client, url, rules(), getInt(SocialSettings.BACKFILL), time);
         };
     }

@@ -17,6 +17,9 @@ public final class Cursor {
 
     static final int RECENT_MAX = 64;
 
+    /** The most posts of one position. Those of a Bluesky commit, up to 200, have the same time. */
+    static final int SHARED_MAX = 512;
+
     private static final String POSITION = "position";
     private static final String RECENT = "recent";
     private static final int RADIX = Character.MAX_RADIX;
@@ -106,7 +109,11 @@ public final class Cursor {
         List<Mark> marks = new ArrayList<>(recent);
         marks.add(new Mark(post));
         marks.sort(Comparator.comparingLong(Mark::position));
-        long nextFloor = marks.size() > RECENT_MAX ? marks.remove(0).position() : floor;
+        long nextFloor = floor;
+        // More posts of this position may follow, so the floor stays below it.
+        while (marks.size() > (marks.get(0).position() == post.position() ? SHARED_MAX : RECENT_MAX)) {
+            nextFloor = marks.remove(0).position();
+        }
         return new Cursor(nextFloor, marks);
     }
 }

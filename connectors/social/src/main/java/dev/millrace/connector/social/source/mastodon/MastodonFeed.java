@@ -7,10 +7,12 @@ import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Message;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.connector.social.source.feed.Time;
 import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.social.source.http.RefusedException;
 import dev.millrace.connector.social.source.http.ResponseBody;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a timeline of a Mastodon server. A position is the id of a status. The stream has no cursor, so a gap is read from the
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MastodonFeed implements Feed {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MastodonFeed.class);
     private static final int PAGE_SIZE = 40;
 
     /** An id is a time in milliseconds, followed by these bits. */
@@ -36,12 +41,15 @@ public final class MastodonFeed implements Feed {
     private final URI url;
     private final Timeline timeline;
     private final int messageLengthMax;
+    private final Time time;
+    private List<String> disabledParts = List.of();
 
-    public MastodonFeed(ApiClient client, URI url, Timeline timeline, int messageLengthMax) {
+    public MastodonFeed(ApiClient client, URI url, Timeline timeline, int messageLengthMax, Time time) {
         this.client = client;
         this.url = url;
         this.timeline = timeline;
         this.messageLengthMax = messageLengthMax;
+        this.time = time;
     }
 
     @Override
@@ -57,6 +65,9 @@ public final class MastodonFeed implements Feed {
     @Override
     public void read(@Nullable Cursor cursor, Listener listener) throws DisconnectException, InterruptedException {
         String streamUrl = discoverStreamingUrl() + timeline.streamPath();
+        if (cursor == null && timeline.isList()) {
+            page("limit=1"); // The stream opens without the scope that the first gap would need.
+        }
         long position = cursor == null ? 0 : catchUp(cursor.floor(), listener);
         try (ResponseBody stream = client.stream(streamUrl)) {
             if (cursor != null) {
@@ -76,9 +87,9 @@ public final class MastodonFeed implements Feed {
     private String discoverStreamingUrl() throws DisconnectException, InterruptedException {
         String announced;
         try {
-            announced = client.get(url + "/api/v2/instance")
-                    .at("/configuration/urls/streaming")
-                    .asText("");
+            JsonNode instance = client.get(url + "/api/v2/instance");
+            maybeWarn(timeline.disabledParts(instance));
+            announced = instance.at("/configuration/urls/streaming").asText("");
         } catch (RefusedException e) {
             if (e.status() != 404) {
                 throw e;
@@ -89,6 +100,19 @@ public final class MastodonFeed implements Feed {
                     .asText("");
         }
         return streamingUrl(url, client.quote(announced));
+    }
+
+    /** A disabled feed opens and stays silent, unless the user's role may view it. */
+    private void maybeWarn(List<String> disabled) {
+        if (!disabled.isEmpty() && !disabled.equals(disabledParts)) {
+            LOG.warn(
+                    "{} has disabled the {} posts of the timeline {}, so they arrive only for its staff; choose another"
+                            + " mastodon.timeline or server",
+                    url,
+                    String.join(" and ", disabled),
+                    timeline.name());
+        }
+        disabledParts = disabled;
     }
 
     /** Returns the HTTP form of the announced address. The token goes there, so it must be encrypted if the server's is. */
@@ -127,7 +151,18 @@ public final class MastodonFeed implements Feed {
 
     /** Returns a page, oldest first. */
     private List<JsonNode> page(String query) throws DisconnectException, InterruptedException {
-        JsonNode page = client.get(url + timeline.pagePath() + query);
+        JsonNode page;
+        try {
+            page = client.get(url + timeline.pagePath() + query);
+        } catch (RefusedException e) {
+            if (e.status() == 403 && timeline.isList()) {
+                throw new ConnectException(
+                        url + " refuses the pages of " + timeline.name()
+                                + ": set access.token to a token with the scopes" + " read:statuses and read:lists",
+                        e);
+            }
+            throw e;
+        }
         if (!page.isArray()) {
             throw DisconnectException.server("the timeline did not answer with a list of statuses");
         }
@@ -144,9 +179,9 @@ public final class MastodonFeed implements Feed {
         return status.path("id").asLong();
     }
 
-    private static void deliver(Message message, boolean replayed, Listener listener) throws InterruptedException {
+    private void deliver(Message message, boolean replayed, Listener listener) throws InterruptedException {
         try {
-            Post post = Statuses.toPost(message.json());
+            Post post = Statuses.toPost(message.json(), Instant.ofEpochMilli(time.nowMs()));
             if (post != null) {
                 listener.onPost(post, replayed);
             }

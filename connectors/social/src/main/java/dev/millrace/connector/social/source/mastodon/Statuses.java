@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Post;
+import java.time.Duration;
+import java.time.Instant;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
@@ -11,19 +13,24 @@ import org.jspecify.annotations.Nullable;
 /** Converts Mastodon's statuses to posts. */
 final class Statuses {
 
+    /** The clocks of two servers may differ by this much. */
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
+
     private Statuses() {}
 
     /** Returns the post, or null for a boost, which has no text of its own. */
-    static @Nullable Post toPost(JsonNode status) throws MalformedMessageException {
+    static @Nullable Post toPost(JsonNode status, Instant received) throws MalformedMessageException {
         if (status.hasNonNull("reblog")) {
             return null;
         }
         long id = Json.position(status, "id");
+        Instant createdAt = Json.time(status.path("created_at"))
+                .orElseThrow(() -> new MalformedMessageException("created_at is missing or is not a time"));
         return new Post(
                 id,
                 Long.toString(id),
-                Json.time(status.path("created_at"))
-                        .orElseThrow(() -> new MalformedMessageException("created_at is missing or is not a time")),
+                // The author's server sets the time. One in the future would close the windows of every job downstream.
+                createdAt.isAfter(received.plus(CLOCK_SKEW_MAX)) ? received : createdAt,
                 Json.text(status.path("account"), "acct"),
                 toText(Json.text(status, "content")),
                 status.path("favourites_count").asInt(),

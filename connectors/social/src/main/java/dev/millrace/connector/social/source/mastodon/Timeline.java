@@ -1,7 +1,9 @@
 package dev.millrace.connector.social.source.mastodon;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +36,25 @@ public record Timeline(String name, String streamPath, String pagePath) {
             case "home" -> of(name, "user", "home?");
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether this is a list, whose pages need the scope read:lists. */
+    boolean isList() {
+        return name.startsWith("list:");
+    }
+
+    /** Returns the parts of this timeline that the server's description says are disabled: local, remote, or both. */
+    List<String> disabledParts(JsonNode instance) {
+        if (isList() || name.equals("home")) {
+            return List.of();
+        }
+        JsonNode access = instance.at("/configuration/timelines_access")
+                .path(name.startsWith("hashtag:") ? "hashtag_feeds" : "live_feeds");
+        List<String> parts = List.of("local", "remote");
+        return (parts.contains(name) ? List.of(name) : parts)
+                .stream()
+                        .filter(part -> access.path(part).asText().equals("disabled"))
+                        .toList();
     }
 
     private static Optional<Timeline> of(String name, String stream, String page) {

@@ -44,6 +44,30 @@ class DeduplicatorTest {
     }
 
     @Test
+    void passes_the_rest_of_a_commit_whose_posts_have_one_time() {
+        List<Post> feed = IntStream.range(0, 400)
+                .mapToObj(i -> post(1 + i / 200, "post" + i))
+                .toList();
+        Deduplicator before = restarted(Cursor.at(0));
+
+        for (int delivered = 1; delivered <= feed.size(); delivered++) {
+            before.add(feed.get(delivered - 1), true);
+            Deduplicator after = restarted(before.cursor());
+
+            assertThat(feed.stream().filter(post -> after.add(post, true)))
+                    .isEqualTo(feed.subList(delivered, feed.size()));
+        }
+    }
+
+    @Test
+    void lists_a_bounded_number_of_posts_with_one_time() {
+        Deduplicator deduplicator = restarted(Cursor.at(0));
+        IntStream.range(0, 2 * Cursor.SHARED_MAX).forEach(i -> deduplicator.add(post(1, "post" + i), true));
+
+        assertThat(deduplicator.cursor().toOffset().get("recent").split(",")).hasSize(Cursor.SHARED_MAX);
+    }
+
+    @Test
     void passes_a_very_late_post_only_on_a_connection_without_replay() {
         assertThat(restarted(Cursor.at(100)).add(post(5, "late"), false)).isTrue();
         assertThat(restarted(Cursor.at(100)).add(post(5, "late"), true)).isFalse();

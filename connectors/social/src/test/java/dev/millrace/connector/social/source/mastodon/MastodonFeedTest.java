@@ -3,6 +3,7 @@ package dev.millrace.connector.social.source.mastodon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.social.source.feed.Json;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,5 +31,20 @@ class MastodonFeedTest {
     void reads_a_timeline_from_two_endpoints(String name, String stream, String page) {
         assertThat(Timeline.named(name))
                 .contains(new Timeline(name, "/api/v1/streaming/" + stream, "/api/v1/timelines/" + page));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"public, remote", "local, ''", "remote, remote", "hashtag:java, local remote", "home, ''", "list:1, ''"
+    })
+    void finds_the_parts_of_a_timeline_that_the_server_has_disabled(String name, String parts) {
+        Timeline timeline = Timeline.named(name).orElseThrow();
+        String instance = """
+                {"configuration": {"timelines_access": {
+                  "live_feeds": {"local": "authenticated", "remote": "disabled"},
+                  "hashtag_feeds": {"local": "disabled", "remote": "disabled"}}}}""";
+
+        assertThat(String.join(" ", timeline.disabledParts(Json.parseOrMissing(instance))))
+                .isEqualTo(parts);
+        assertThat(timeline.disabledParts(Json.parseOrMissing("{}"))).isEmpty();
     }
 }

@@ -7,8 +7,12 @@ import dev.millrace.connector.social.source.feed.Post;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusesTest {
+
+    private static final Instant RECEIVED = Instant.parse("2024-03-01T10:00:00Z");
 
     @Test
     void keeps_the_lines_and_links_of_html() {
@@ -22,7 +26,7 @@ class StatusesTest {
     void reads_favourites_as_likes() throws Exception {
         assertThat(Statuses.toPost(Json.parseOrMissing("""
                 {"id": "108914354907984653", "created_at": "1970-01-01T00:00:00.000Z", "content": "",
-                 "account": {"acct": "ada@example.org"}, "favourites_count": 3, "replies_count": 2}""")))
+                 "account": {"acct": "ada@example.org"}, "favourites_count": 3, "replies_count": 2}"""), RECEIVED))
                 .isEqualTo(new Post(
                         108914354907984653L,
                         "108914354907984653",
@@ -36,7 +40,21 @@ class StatusesTest {
 
     @Test
     void ignores_a_boost() throws Exception {
-        assertThat(Statuses.toPost(Json.parseOrMissing("{\"id\": \"2\", \"reblog\": {\"id\": \"1\"}}")))
+        assertThat(Statuses.toPost(Json.parseOrMissing("{\"id\": \"2\", \"reblog\": {\"id\": \"1\"}}"), RECEIVED))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2099-01-01T00:00:00Z, 2024-03-01T10:00:00Z",
+        "2024-03-01T10:30:00Z, 2024-03-01T10:00:00Z",
+        "2024-03-01T10:00:30Z, 2024-03-01T10:00:30Z"
+    })
+    void replaces_a_time_in_the_future_by_that_of_the_arrival(String written, Instant expected) throws Exception {
+        String status = """
+                {"id": "1", "created_at": "%s", "content": "", "account": {"acct": "ada"}}""".formatted(written);
+
+        assertThat(Statuses.toPost(Json.parseOrMissing(status), RECEIVED).createdAt())
+                .isEqualTo(expected);
     }
 }
