@@ -100,8 +100,8 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
         try {
             producer.send(record, (metadata, error) -> {
                 if (error == null) {
+                    counters.produced(record.topic(), 1);
                     token.acknowledge();
-                    counters.out(1);
                     hooks.recordCommitted(original, metadata);
                 } else {
                     sendFailed(original, record, token, error);
@@ -116,8 +116,8 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     private void sendFailed(
             SourceRecord original, ProducerRecord<byte[], byte[]> record, Submitted token, Exception error) {
         if (!policy.tolerateAll() || !speaksOfRecord(error)) {
-            counters.fail(error);
-            fail(record, error);
+            counters.fail(error.toString());
+            fail(Failures.ofSend(record.topic(), original, TransactionRecords.bytes(record), error));
             return;
         }
         FailedRecord failed = new FailedRecord(id, Stage.KAFKA_PRODUCE, producer.getClass(), error, null, original);
@@ -131,10 +131,13 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
         }
     }
 
-    private void fail(ProducerRecord<byte[], byte[]> record, Exception error) {
+    private void fail(ProducerRecord<byte[], byte[]> letter, Exception error) {
+        fail(new ConnectException("Cannot write to topic " + letter.topic() + ": " + error.getMessage(), error));
+    }
+
+    private void fail(ConnectException error) {
         if (failure == null) {
-            failure =
-                    new ConnectException("Cannot write to topic " + record.topic() + ": " + error.getMessage(), error);
+            failure = error;
         }
     }
 

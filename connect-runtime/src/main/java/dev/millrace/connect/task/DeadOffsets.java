@@ -2,7 +2,6 @@ package dev.millrace.connect.task;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -53,22 +52,12 @@ final class DeadOffsets {
         return ranges.computeIfAbsent(partition, first -> new TreeMap<>());
     }
 
-    /** Returns the records that have no dead letter. */
-    List<ConsumerRecord<byte[], byte[]>> filter(
-            TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+    boolean hasLetter(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
         NavigableMap<Long, Range> known = ranges.get(partition);
-        if (known == null
-                || known.lastEntry().getValue().last() < records.get(0).offset()) {
-            return records;
-        }
-        return records.stream()
-                .filter(record -> {
-                    Map.Entry<Long, Range> range = known.floorEntry(record.offset());
-                    return range == null
-                            || record.offset() > range.getValue().last()
-                            || record.timestamp() > range.getValue().timestampMax();
-                })
-                .toList();
+        Map.Entry<Long, Range> range = known == null ? null : known.floorEntry(record.offset());
+        return range != null
+                && record.offset() <= range.getValue().last()
+                && record.timestamp() <= range.getValue().timestampMax();
     }
 
     /** Adds the latest ranges to an offset, unless the connector uses the metadata. All letters must be acknowledged. */

@@ -1,33 +1,37 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.connect.plan.TaskId;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.sink.SinkTask;
 
 /** Lets a sink task report single records as failed (KIP-610). They are handled like conversion errors. */
 final class ErrantRecordReporting implements ErrantRecordReporter {
 
-    private final TaskId id;
-    private final Class<? extends SinkTask> task;
+    private final SinkTaskSettings settings;
     private final Converters converters;
-    private final ErrorHandler errors;
 
-    ErrantRecordReporting(TaskId id, Class<? extends SinkTask> task, Converters converters, ErrorHandler errors) {
-        this.id = id;
-        this.task = task;
+    ErrantRecordReporting(SinkTaskSettings settings, Converters converters) {
+        this.settings = settings;
         this.converters = converters;
-        this.errors = errors;
     }
 
     @Override
     public Future<Void> report(SinkRecord record, Throwable error) {
         var consumed = record instanceof ConsumedRecord known ? known.consumed() : converters.asConsumed(record);
-        return asVoid(errors.giveUp(new FailedRecord(id, Stage.TASK_PUT, task, error, consumed, null)));
+        Future<?> report = settings.errors()
+                .giveUp(new FailedRecord(
+                        settings.id(), Stage.TASK_PUT, settings.task().getClass(), error, consumed, null));
+        int partition = Objects.requireNonNullElse(record.originalKafkaPartition(), -1);
+        settings.counters()
+                .ledger()
+                .of(new TopicPartition(record.originalTopic(), partition))
+                .onSetAside(record.originalKafkaOffset());
+        return asVoid(report);
     }
 
     private static Future<Void> asVoid(Future<?> report) {

@@ -79,6 +79,7 @@ public final class ErrorHandler {
         RetriableException last = first;
         long startedMs = clock.nowMs();
         for (int tries = 1; ; tries++) {
+            Failures.throwIfOutOfMemory(last);
             long delayMs = Math.min(RETRY_DELAY_MS_MIN << Math.min(tries - 1, 20), policy.retryDelayMsMax());
             boolean inTime =
                     policy.retryTimeoutMs() < 0 || clock.nowMs() + delayMs <= startedMs + policy.retryTimeoutMs();
@@ -101,6 +102,7 @@ public final class ErrorHandler {
 
     /** Gives up the current record. */
     RecordSkippedException giveUpOrFail(Stage stage, Class<?> executing, Exception error) {
+        Failures.throwIfOutOfMemory(error);
         FailedRecord failed = new FailedRecord(task, stage, executing, error, consumed, source);
         giveUp(failed);
         return new RecordSkippedException(failed);
@@ -112,13 +114,16 @@ public final class ErrorHandler {
      * @throws ConnectException when the policy does not tolerate it
      */
     synchronized Future<?> giveUp(FailedRecord failed) {
-        counters.fail(failed.error());
+        String description = Failures.of(failed);
+        counters.fail(description);
         if (!policy.tolerateAll()) {
+            // Monitors search the trace for Kafka Connect's words.
             refused = new ConnectException(
-                    "Tolerance exceeded in error handler: " + failed.stage() + " with "
-                            + failed.executing().getSimpleName() + " failed" + origin(failed) + ": " + failed.error(),
-                    failed.error());
+                    description, new ConnectException("Tolerance exceeded in error handler", failed.error()));
             throw refused;
+        }
+        if (failed.source() != null) {
+            counters.ledger().onSourceSetAside();
         }
         Future<?> last = null;
         for (ErrorReporter reporter : reporters) {
@@ -143,11 +148,6 @@ public final class ErrorHandler {
         if (refused != null) {
             throw refused;
         }
-    }
-
-    private static String origin(FailedRecord failed) {
-        var record = failed.consumed();
-        return record == null ? "" : " at " + record.topic() + "-" + record.partition() + " offset " + record.offset();
     }
 
     /**

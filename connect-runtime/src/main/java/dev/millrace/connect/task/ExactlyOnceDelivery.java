@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -45,8 +46,8 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private final Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> offsets = new LinkedHashMap<>();
 
     private final List<Sent> sent = new ArrayList<>();
+    private final TransactionRecords records = new TransactionRecords();
     private boolean open;
-    private int recordsSent;
     private int lettersSent;
     private long uncommitted;
     private long lastCommitMs;
@@ -98,15 +99,30 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
                     + ", where its offsets are kept: under exactly-once its transactions would wait for themselves");
         }
         begin();
-        Future<RecordMetadata> metadata = producer.send(record);
-        recordsSent++;
+        Future<RecordMetadata> metadata = produce(record, records);
+        records.add(original, record);
         moved(original, metadata);
+    }
+
+    private Future<RecordMetadata> produce(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {
+        try {
+            return producer.send(record, callback);
+        } catch (KafkaException e) {
+            throwIfRefused();
+            throw e;
+        }
+    }
+
+    private void throwIfRefused() {
+        records.failure().ifPresent(failure -> {
+            throw failure;
+        });
     }
 
     @Override
     public void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {
         begin();
-        producer.send(letter);
+        produce(letter, null);
         lettersSent++;
         moved(original, null);
     }
@@ -176,7 +192,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         if (request == Request.ABORT && open) {
             producer.abortTransaction();
             open = false;
-            recordsSent = 0;
+            records.onAbort(settings.counters());
             lettersSent = 0;
             sent.clear();
         }
@@ -192,7 +208,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
             return;
         }
         begin();
-        offsets.forEach((partition, offset) -> producer.send(offsetTopic.record(partition, offset)));
+        offsets.forEach((partition, offset) -> produce(offsetTopic.record(partition, offset), null));
         try {
             // The client looks for records to be sent before it looks for the end: under transaction.version 2 an end
             // that
@@ -206,14 +222,14 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
                             + " transaction took longer than producer.override.transaction.timeout.ms allows",
                     e);
         } catch (KafkaException e) {
+            throwIfRefused();
             throw new ConnectException("Transaction of task " + settings.id() + " failed: " + e.getMessage(), e);
         }
         open = false;
         offsets.clear();
-        settings.counters().out(recordsSent);
+        records.onCommit(settings.counters());
         settings.counters().deadLetters(lettersSent);
         lettersSent = 0;
-        recordsSent = 0;
         uncommitted = 0;
         sent.forEach(record -> settings.hooks().recordCommitted(record.record(), metadata(record)));
         sent.clear();
@@ -240,7 +256,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         return uncommitted;
     }
 
-    /** Does nothing: the producer reports failed sends when the transaction is committed. */
+    /** Does nothing: the producer reports a failed send at the next send or commit. */
     @Override
     public void throwIfFailed() {}
 

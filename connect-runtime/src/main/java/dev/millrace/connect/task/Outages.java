@@ -1,9 +1,7 @@
 package dev.millrace.connect.task;
 
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Recognizes errors that come from an unavailable target instead of from a record. */
 final class Outages {
@@ -17,14 +15,10 @@ final class Outages {
     /** The SQLSTATE classes for connection, login, rollback, resources, operator intervention and system errors. */
     private static final Pattern SQL_STATES = Pattern.compile("(08|28|40|53|57|58)...");
 
-    private static final int CAUSES_MAX = 32;
-
     private Outages() {}
 
     static boolean explain(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .anyMatch(Outages::isOutage);
+        return Failures.causes(error).anyMatch(Outages::isOutage);
     }
 
     private static boolean isOutage(Throwable error) {

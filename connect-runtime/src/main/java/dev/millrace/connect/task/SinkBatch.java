@@ -35,33 +35,46 @@ final class SinkBatch {
         if (!replay) {
             topicsInUse.add(partition.topic());
         }
-        for (ConsumerRecord<byte[], byte[]> position : dead.filter(partition, consumed)) {
-            ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
-            if (original != null) {
-                convert(original, position, replay);
+        PartitionLedger ledger = settings.counters().ledger().of(partition);
+        for (ConsumerRecord<byte[], byte[]> position : consumed) {
+            boolean first = ledger.onRead(position.offset());
+            if (dead.hasLetter(partition, position)) {
+                ledger.onSetAside(position.offset());
+            } else if (!convert(position, replay) && first) {
+                ledger.onFiltered();
             }
         }
     }
 
-    private void convert(
-            ConsumerRecord<byte[], byte[]> original, ConsumerRecord<byte[], byte[]> position, boolean replay) {
+    /** Adds a record or gives it up. Returns false if it is dropped instead. */
+    private boolean convert(ConsumerRecord<byte[], byte[]> position, boolean replay) {
+        ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
+        if (original == null) {
+            return false;
+        }
         ErrorHandler errors = settings.errors();
         errors.processing(original);
         try {
             SinkRecord transformed = transformations.apply(converters.fromBroker(original, errors), errors);
             if (transformed == null) {
                 settings.counters().skip();
-            } else if (!replay && transformed instanceof ConsumedRecord known) {
-                records.add(known);
-            } else {
-                records.add(new ConsumedRecord(original, position, transformed));
+                return false;
             }
+            records.add(
+                    !replay && transformed instanceof ConsumedRecord known
+                            ? known
+                            : new ConsumedRecord(original, position, transformed));
         } catch (RecordSkippedException e) {
             noteGivenUp(position);
         }
+        return true;
     }
 
     void noteGivenUp(ConsumerRecord<byte[], byte[]> position) {
+        settings.counters()
+                .ledger()
+                .of(new TopicPartition(position.topic(), position.partition()))
+                .onSetAside(position.offset());
         if (settings.recovery().hasQueue()) {
             dead.add(position);
         }

@@ -46,7 +46,7 @@ final class SinkInstance {
             start();
             task.open(partitions);
         } catch (RetriableException e) {
-            throw new ConnectException("Task " + settings.id() + " does not start after a failed write: " + e, e);
+            throw new ConnectException("The task does not start after a failed write: " + Failures.reason(e), e);
         }
     }
 
@@ -69,8 +69,8 @@ final class SinkInstance {
 
     /** Counts a failed write, and returns the error that fails the task. */
     ConnectException failure(Exception error) {
-        settings.counters().fail(error);
-        return new ConnectException(
-                "Task " + settings.id() + " failed in " + task.getClass().getName() + ".put: " + error, error);
+        String reason = Failures.reason(error);
+        settings.counters().fail(reason);
+        return new ConnectException(reason, error);
     }
 }

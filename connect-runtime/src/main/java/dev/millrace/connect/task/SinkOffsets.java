@@ -29,6 +29,7 @@ final class SinkOffsets {
     private final TaskId id;
     private final Consumer<byte[], byte[]> consumer;
     private final DeadOffsets dead;
+    private final ConnectorLedger ledger;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
@@ -42,8 +43,9 @@ final class SinkOffsets {
     private boolean failing;
     private volatile boolean abandoned;
 
-    SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer, DeadOffsets dead) {
+    SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer, DeadOffsets dead, ConnectorLedger ledger) {
         this.dead = dead;
+        this.ledger = ledger;
         this.id = id;
         this.consumer = consumer;
     }
@@ -56,6 +58,7 @@ final class SinkOffsets {
     void add(Map<TopicPartition, Long> positions) {
         committed.putAll(positions);
         safe.putAll(positions);
+        positions.forEach(ledger::onAssigned);
         positions.forEach((partition, position) -> delivered.put(partition, new OffsetAndMetadata(position)));
     }
 
@@ -112,15 +115,19 @@ final class SinkOffsets {
     /** Seeks back to records that were not delivered. */
     void unread(ConsumerRecords<byte[], byte[]> records) {
         for (TopicPartition partition : records.partitions()) {
-            consumer.seek(partition, records.records(partition).get(0).offset());
-            read.remove(partition);
+            move(partition, records.records(partition).get(0).offset());
         }
+    }
+
+    private void move(TopicPartition partition, long offset) {
+        consumer.seek(partition, offset);
+        ledger.of(partition).onSeek(offset);
+        read.remove(partition);
     }
 
     /** Continues at an offset and forgets the records read so far. */
     void seek(TopicPartition partition, long offset) {
-        consumer.seek(partition, offset);
-        read.remove(partition);
+        move(partition, offset);
         delivered.put(partition, new OffsetAndMetadata(offset));
         safe.put(partition, offset);
     }
@@ -143,7 +150,8 @@ final class SinkOffsets {
         });
     }
 
-    private long position(TopicPartition partition, long otherwise) {
+    /** Returns the consumer's position without waiting for it. */
+    long position(TopicPartition partition, long otherwise) {
         try {
             return consumer.position(partition, Duration.ZERO);
         } catch (TimeoutException | WakeupException e) {

@@ -1,7 +1,9 @@
 package dev.millrace.connect.task;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskCounters {
 
+    private final ConnectorLedger ledger;
     private final AtomicLong in = new AtomicLong();
     private final AtomicLong out = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
@@ -20,9 +23,24 @@ public final class TaskCounters {
     private final AtomicLong deadLettered = new AtomicLong();
     private final AtomicLong uncommitted = new AtomicLong();
     private volatile long lag = -1;
+    private volatile int undelivered;
     private volatile boolean idle;
     private volatile BooleanSupplier caughtUp = () -> true;
+    private volatile Supplier<List<String>> declaredTopics = List::of;
     private volatile @Nullable String lastError;
+
+    /** Creates the counters of a task that shares its ledger with no other. */
+    public TaskCounters() {
+        this(new ConnectorLedger());
+    }
+
+    public TaskCounters(ConnectorLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    ConnectorLedger ledger() {
+        return ledger;
+    }
 
     void in(int records) {
         in.addAndGet(records);
@@ -36,9 +54,21 @@ public final class TaskCounters {
         skipped.incrementAndGet();
     }
 
-    void fail(Throwable error) {
+    /** Counts records of a source that the brokers have accepted. */
+    void produced(String topic, int records) {
+        ledger.onProduced(topic, records);
+        out(records);
+    }
+
+    /** Counts records of a source that a transformation or the connector has dropped. */
+    void dropped(int records) {
+        ledger.onSourceFiltered(records);
+        skipped.addAndGet(records);
+    }
+
+    void fail(String error) {
         failed.incrementAndGet();
-        lastError = error.toString();
+        lastError = error;
     }
 
     void retry() {
@@ -59,6 +89,10 @@ public final class TaskCounters {
         uncommitted.set(records);
     }
 
+    void undelivered(int records) {
+        undelivered = records;
+    }
+
     void lag(long records) {
         lag = records;
     }
@@ -72,6 +106,16 @@ public final class TaskCounters {
         caughtUp = connectorIsCaughtUp;
     }
 
+    /** Sets the connector's own word for {@link #declaredTopics()}. */
+    public void declareTopics(Supplier<List<String>> ofConnector) {
+        declaredTopics = ofConnector;
+    }
+
+    /** The topics that a source writes when it has records for them, if it tells. */
+    public List<String> declaredTopics() {
+        return declaredTopics.get();
+    }
+
     /** Records polled from the connector or consumed from the broker. */
     public long in() {
         return in.get();
@@ -82,7 +126,7 @@ public final class TaskCounters {
         return out.get();
     }
 
-    /** Records dropped by a transformation. */
+    /** Records dropped by a transformation, or in a transaction that the connector has aborted. */
     public long skipped() {
         return skipped.get();
     }
@@ -103,6 +147,11 @@ public final class TaskCounters {
     /** Incoming records whose offset is not committed. */
     public long uncommitted() {
         return uncommitted.get();
+    }
+
+    /** Records that a sink has read and its connector has not accepted yet. */
+    public int undelivered() {
+        return undelivered;
     }
 
     /** Records in a sink's partitions that the connector has not accepted yet; -1 if unknown, and in a source. */

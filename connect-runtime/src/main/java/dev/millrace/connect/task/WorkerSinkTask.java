@@ -20,6 +20,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +54,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final SinkBatch batch;
     private final BadRecordSearch search;
 
+    private @Nullable PatternSubscription subscription;
+
+    /** The end of the input for which the connector has flushed all records that it has. */
+    private @Nullable InputEnd flushed;
+
     private long redeliverAtMs;
     private long nextCommitMs;
     private long lastCommitMs;
@@ -73,16 +79,14 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         DeadOffsets dead = new DeadOffsets();
-        this.offsets = new SinkOffsets(settings.id(), consumer, dead);
+        this.offsets = new SinkOffsets(
+                settings.id(), consumer, dead, settings.counters().ledger());
         this.lag = new SinkLag(consumer, settings.counters());
         this.context = new SinkContext(
                 settings.config(),
                 consumer,
                 pauses,
-                settings.reportsErrants()
-                        ? new ErrantRecordReporting(
-                                settings.id(), settings.task().getClass(), converters, settings.errors())
-                        : null,
+                settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics);
         this.instance = new SinkInstance(settings, context);
         this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead);
@@ -104,8 +108,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     public void start(long nowMs, Pattern topics) {
         startTask(nowMs);
         String replay = settings.recovery().replayTopic();
-        consumer.subscribe(
-                replay == null ? topics : Pattern.compile(Pattern.quote(replay) + "|" + topics, topics.flags()), this);
+        subscription = new PatternSubscription(
+                consumer,
+                replay == null ? topics : Pattern.compile(Pattern.quote(replay) + "|" + topics, topics.flags()),
+                this);
+        subscription.update(nowMs);
     }
 
     private void startTask(long nowMs) {
@@ -140,7 +147,15 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             deliver();
             rewind();
         }
+        if (subscription != null) {
+            subscription.update(nowMs);
+        }
         boolean anythingCame = poll(nowMs);
+        settings.counters().undelivered(batch.records().size());
+        InputEnd end = settings.counters().ledger().inputEnd();
+        if (end != null && redeliverAtMs == 0 && !paused) {
+            approach(end, nowMs);
+        }
         lag.update(nowMs, batch.records().size());
         boolean settled = !anythingCame && redeliverAtMs == 0 && !offsets.areUnderWay();
         if (settled && nowMs >= lastCommitMs + POLL_MS_MAX && offsets.areBehind()) {
@@ -161,6 +176,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
             return false;
+        }
+        if (!records.isEmpty()) {
+            flushed = null;
+            settings.counters().undelivered(batch.records().size() + records.count());
         }
         try {
             for (TopicPartition partition : records.partitions()) {
@@ -190,6 +209,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 put();
             }
         } catch (RetriableException e) {
+            Failures.throwIfOutOfMemory(e);
             waitMs = context.takeTimeout(REDELIVERY_MS);
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
             settings.counters().waitAfter(e.toString());
@@ -221,6 +241,46 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
         settings.counters().out(batch.records().size());
         batch.records().clear();
+    }
+
+    /** Has the connector finish its output and commits, as soon as all its tasks have read their input. */
+    private void approach(InputEnd end, long nowMs) {
+        notePositions(end);
+        if (!end.equals(flushed) && end.isReached() && flush()) {
+            flushed = end;
+            commit(nowMs);
+            notePositions(end);
+        }
+    }
+
+    private void notePositions(InputEnd end) {
+        rewind();
+        Set<TopicPartition> held = consumer.paused();
+        for (TopicPartition partition : offsets.partitions()) {
+            end.onPosition(partition, offsets.position(partition, -1), held.contains(partition), end.equals(flushed));
+        }
+    }
+
+    /** Returns false if the flush has to be repeated. */
+    private boolean flush() {
+        Map<TopicPartition, OffsetAndMetadata> deliverable = deliverable(offsets.partitions());
+        try {
+            if (!deliverable.isEmpty()) {
+                instance.task().flush(deliverable);
+            }
+            return true;
+        } catch (RetriableException e) {
+            Failures.throwIfOutOfMemory(e);
+            LOG.warn("Flush will be tried again: task={} error={}", settings.id(), e.toString());
+            settings.counters().waitAfter(e.toString());
+        } catch (RuntimeException e) {
+            if (!search.start(e)) {
+                throw instance.failure(e);
+            }
+        } finally {
+            rewind();
+        }
+        return false;
     }
 
     private void redeliverIn(long waitMs) {
@@ -270,6 +330,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         try {
             safe = instance.task().preCommit(deliverable);
         } catch (RuntimeException e) {
+            Failures.throwIfOutOfMemory(e);
             if (!search.start(e)) {
                 settings.counters().waitAfter(e.toString());
                 LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
@@ -299,6 +360,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         offsets.add(positions(partitions));
+        flushed = null;
         pauses.assigned();
         if (!partitions.isEmpty()) {
             instance.task().open(partitions);

@@ -75,6 +75,7 @@ public final class WorkerSourceTask implements WorkerTask {
                 updateCounters(!pollFailed);
                 return 0;
             }
+            settings.counters().idle(false);
             settings.counters().in(polled.size());
             records = polled.iterator();
             batch = records;
@@ -100,6 +101,7 @@ public final class WorkerSourceTask implements WorkerTask {
         try {
             return settings.task().poll();
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
+            Failures.throwIfOutOfMemory(e);
             pollFailed = true;
             settings.counters().waitAfter(e.toString());
             LOG.warn("Poll will be tried again: task={} error={}", settings.id(), e.toString());
@@ -136,7 +138,7 @@ public final class WorkerSourceTask implements WorkerTask {
         try {
             SourceRecord transformed = transformations.apply(record, errors);
             if (transformed == null) {
-                settings.counters().skip();
+                settings.counters().dropped(1);
                 delivery.drop(record);
                 return;
             }

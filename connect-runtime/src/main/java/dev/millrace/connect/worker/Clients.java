@@ -54,6 +54,9 @@ public final class Clients {
     /** A moved sink task gets its partitions only after the next heartbeat of each other task. */
     private static final int SINK_HEARTBEAT_MS = 1_000;
 
+    /** The time in which a sink finds added partitions. A sink with a pattern lists all topics, at its own pace. */
+    private static final int SINK_METADATA_AGE_MS_MAX = 5_000;
+
     private static final String BOOTSTRAP = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
 
     private final WorkerConfig config;
@@ -280,6 +283,9 @@ public final class Clients {
         if (config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED) {
             // A killed source leaves records of an aborted transaction, and writes them again.
             settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        }
+        if (owner.config().getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").isBlank()) {
+            settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, SINK_METADATA_AGE_MS_MAX);
         }
         settings.putAll(config.consumerSettings(consumerOverrides(owner), connection));
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -429,7 +430,15 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the counters of the connectors and tasks that run on this worker. */
     public WorkerProgress progress() {
         RunningWorker worker = worker();
-        return new LocalProgress(worker.reconciler().runs(), worker.secrets()::hide)
+        return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.secrets()::hide)
                 .of(worker.storage().plan().image(), this::type);
+    }
+
+    /**
+     * Has a sink's tasks on this worker flush and commit when they have read up to these offsets. Returns whether they have
+     * flushed, without waiting.
+     */
+    public boolean flushAt(String sink, Map<TopicPartition, Long> ends) {
+        return worker().reconciler().ledger(sink).flushAt(ends);
     }
 }

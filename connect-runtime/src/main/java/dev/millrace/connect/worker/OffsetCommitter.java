@@ -27,6 +27,7 @@ final class OffsetCommitter implements CommitSchedule, AutoCloseable {
             return thread;
         });
         this.executor.setRemoveOnCancelPolicy(true);
+        this.executor.prestartCoreThread(); // Started by a task, the thread would give that task all its warnings.
     }
 
     @Override

@@ -43,6 +43,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
@@ -178,6 +179,7 @@ final class TaskFactory implements TaskThread.Parts {
         SourceContext context =
                 new SourceContext(taskConfig, offsets, asked ? requests : null, pluginMetrics(owner.task(), held));
         thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
+        thread.counters().declareTopics(declaredTopics(context.pluginMetrics()));
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings, transformations, converters, delivery, topics, topicsInUse(owner.task()));
         try {
@@ -305,6 +307,17 @@ final class TaskFactory implements TaskThread.Parts {
         return () -> {
             Metric metric = metrics.metric(name);
             return metric == null || !(metric.metricValue() instanceof Number value) || value.intValue() != 0;
+        };
+    }
+
+    /** Reads the metric by which a source task can name its topics, separated by commas, before it has records for them. */
+    private Supplier<List<String>> declaredTopics(PluginMetrics ofTask) {
+        MetricName name = ofTask.metricName("topics", "", new LinkedHashMap<>());
+        return () -> {
+            Metric metric = metrics.metric(name);
+            return metric != null && metric.metricValue() instanceof String topics
+                    ? ConnectorDefinition.list(topics)
+                    : List.of();
         };
     }
 

@@ -58,8 +58,17 @@ class ErrorHandlerTest {
 
         assertThatThrownBy(() -> run(handler(Map.of())))
                 .isInstanceOf(ConnectException.class)
-                .hasMessageContaining("Tolerance exceeded")
+                .hasStackTraceContaining("Tolerance exceeded")
                 .hasMessageContaining("odd");
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void neither_retries_nor_tolerates_a_full_heap() {
+        failures.add(new RetriableException("busy", new OutOfMemoryError("Java heap space")));
+
+        assertThatThrownBy(() -> run(handler(Map.of("errors.tolerance", "all", "errors.retry.timeout", "-1"))))
+                .hasRootCauseInstanceOf(OutOfMemoryError.class);
         assertThat(reported).isEmpty();
     }
 

@@ -72,6 +72,14 @@ final class ScriptedSink extends SinkTask {
     }
 
     @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> currentOffsets) {
+        calls.add("flush");
+        if (!failures.isEmpty()) {
+            throw failures.remove();
+        }
+    }
+
+    @Override
     public void close(Collection<TopicPartition> partitions) {
         calls.add("close" + partitions);
         if (closeFailure != null) {

@@ -209,6 +209,110 @@ class WorkerSinkTaskTest {
     }
 
     @Nested
+    class that_fails {
+
+        @Test
+        void names_the_converter_of_a_plain_text_key_and_the_remedy() {
+            start();
+            consumer.addRecord(new ConsumerRecord<>("lines", 0, 0, "k1".getBytes(StandardCharsets.UTF_8), null));
+
+            assertThatThrownBy(() -> step())
+                    .hasMessageStartingWith("key.converter (JsonConverter) cannot read the key of the record at lines-0"
+                            + " offset 0: set key.converter")
+                    .hasMessageContaining("StringConverter")
+                    .hasMessageNotContaining("\n");
+        }
+
+        @Test
+        void gives_the_message_of_its_connector_as_it_is() {
+            start();
+            arrive("1");
+            failing(new ConnectException(new ConnectException("table a has no column b")));
+
+            assertThatThrownBy(() -> step()).hasMessage("table a has no column b");
+        }
+
+        @Test
+        void does_not_deliver_again_after_a_full_heap() {
+            start();
+            arrive("1");
+            failing(new RetriableException(new OutOfMemoryError("Java heap space")));
+
+            assertThatThrownBy(() -> step()).hasRootCauseInstanceOf(OutOfMemoryError.class);
+        }
+    }
+
+    @Nested
+    class whose_input_ends {
+
+        private boolean flushAt(long end) {
+            return counters.ledger().flushAt(Map.of(LINES_0, end));
+        }
+
+        @Test
+        void flushes_once_and_commits_when_it_has_read_to_the_end() {
+            start();
+            flushAt(2);
+            arrive("1");
+            step();
+            assertThat(task.calls).doesNotContain("flush");
+
+            arrive("2");
+            step();
+            assertThat(committed()).isEqualTo(2);
+            step();
+            assertThat(task.calls).containsOnlyOnce("flush");
+            assertThat(flushAt(2)).isTrue();
+        }
+
+        @Test
+        void waits_for_the_partitions_of_other_tasks() {
+            start();
+            counters.ledger().flushAt(Map.of(LINES_0, 0L, LINES_1, 1L));
+            step();
+
+            assertThat(task.calls).doesNotContain("flush");
+        }
+
+        @Test
+        void does_not_flush_each_batch_when_the_input_goes_on() {
+            start();
+            flushAt(1);
+            arrive("1", "2");
+            step();
+
+            assertThat(task.calls).doesNotContain("flush");
+        }
+
+        @Test
+        void flushes_a_connector_that_holds_a_partition_back_but_is_not_through() {
+            task.onPut = context -> {
+                context.offset(LINES_0, 0);
+                context.pause(LINES_0);
+            };
+            start();
+            flushAt(1);
+            arrive("1");
+            step();
+
+            assertThat(task.calls).contains("flush");
+            assertThat(flushAt(1)).isFalse();
+        }
+
+        @Test
+        void repeats_a_flush_that_may_succeed_later_and_fails_for_another() {
+            start();
+            flushAt(0);
+            failing(new RetriableException("disk full"));
+            failing(new ConnectException("no parent row"));
+            step();
+            assertThat(flushAt(0)).isFalse();
+
+            assertThatThrownBy(() -> step()).hasMessage("no parent row");
+        }
+    }
+
+    @Nested
     class that_commits {
 
         @Test

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.answer;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextRestartAt null if no restart is planned
  * @param blockedSince the start of a call that has not returned for some seconds
  * @param failures the latest ones, oldest first
+ * @param warnings the first ones that its plugins have logged since its last start
  */
 public record Activity(
         RunState state,
@@ -20,10 +22,16 @@ public record Activity(
         int restarts,
         @JsonProperty("next_restart_at") @Nullable Long nextRestartAt,
         @JsonProperty("blocked_since") @Nullable Long blockedSince,
-        List<Failure> failures) {
-    public static final Activity NONE = new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of());
+        List<Failure> failures,
+        List<String> warnings) {
+    public static final Activity NONE =
+            new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of());
 
     private static final long RATE_AGE_MS_MAX = 10_000;
+
+    public Activity {
+        warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
+    }
 
     /** Returns the activity as of a later time. A worker that is dead or without brokers can't withdraw its last rate. */
     public Activity at(long nowMs) {
@@ -32,7 +40,7 @@ public record Activity(
             return this;
         }
         var still = new Flow(flow.records(), 0, flow.failedRecords(), flow.lag(), progressMs, flow.lastError());
-        return new Activity(state, configOffset, still, restarts, nextRestartAt, blockedSince, failures);
+        return new Activity(state, configOffset, still, restarts, nextRestartAt, blockedSince, failures, warnings);
     }
 
     /**

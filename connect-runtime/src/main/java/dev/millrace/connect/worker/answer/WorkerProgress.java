@@ -2,6 +2,8 @@ package dev.millrace.connect.worker.answer;
 
 import dev.millrace.connect.plan.TaskId;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the counters of this worker's connectors. They only grow while a task runs. */
@@ -13,13 +15,38 @@ public record WorkerProgress(List<Connector> connectors, List<SourceTask> source
      * @param settled whether the connector has started with its current config, its task configs are written, and all tasks
      *     run or have failed
      * @param error the connector's own last error, or null
+     * @param warnings of the connector and all its tasks, since the worker's start
+     * @param declaredTopics the topics that a source's tasks have named in their metric {@code topics}
      */
     public record Connector(
             String name,
             ConnectorType type,
             RunState state,
             boolean settled,
-            @Nullable String error) {}
+            @Nullable String error,
+            Counts counts,
+            List<String> warnings,
+            Set<String> declaredTopics) {}
+
+    /**
+     * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once.
+     *
+     * @param underWay read, and neither written, filtered nor set aside yet
+     * @param byTopic the records that a source has written to each topic, or that a sink has read from it
+     * @param passedOver the offsets of each topic that a sink has skipped on its connector's request
+     */
+    public record Counts(
+            long written,
+            long filtered,
+            long setAside,
+            long underWay,
+            Map<String, Long> byTopic,
+            Map<String, Long> passedOver) {
+
+        public long read() {
+            return written + filtered + setAside + underWay;
+        }
+    }
 
     /**
      * The counters of a source task.

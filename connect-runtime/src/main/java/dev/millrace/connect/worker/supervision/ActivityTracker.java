@@ -48,7 +48,8 @@ final class ActivityTracker {
                 run.restarts(),
                 run.restartAtMs(),
                 nowMs - busySinceMs >= BLOCKED_MS_MIN ? busySinceMs : null,
-                List.copyOf(failures));
+                List.copyOf(failures),
+                run.thread().warnings());
     }
 
     private void sample(TaskCounters counters, long nowMs) {

@@ -5,6 +5,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.time.InstantSource;
@@ -64,8 +65,8 @@ public final class ConnectorThread extends PluginThread {
                 ConnectorPlan plan, Map<String, String> resolved, Connector connector, List<Map<String, String>> tasks);
     }
 
-    ConnectorThread(ConnectorPlan plan, Host host, InstantSource clock, Runnable onChange) {
-        super(Work.of(plan.name()), plan, clock, onChange);
+    ConnectorThread(ConnectorPlan plan, Host host, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
+        super(Work.of(plan.name()), plan, ledger, clock, onChange);
         this.host = host;
         this.target = plan.target();
     }

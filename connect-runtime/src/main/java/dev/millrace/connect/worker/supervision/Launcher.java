@@ -4,6 +4,7 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plugin.PluginNotFoundException;
+import dev.millrace.connect.task.ConnectorLedger;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -21,12 +22,12 @@ public record Launcher(
         InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(Launcher.class);
 
-    Supervisor start(ConnectorPlan connector, int restarts, Runnable onChange) {
-        return start(new ConnectorThread(connector, host, clock, onChange), restarts);
+    Supervisor start(ConnectorPlan connector, ConnectorLedger ledger, int restarts, Runnable onChange) {
+        return start(new ConnectorThread(connector, host, ledger, clock, onChange), restarts);
     }
 
-    Supervisor start(Desired.Task task, int restarts, Runnable onChange) {
-        return start(new TaskThread(task, parts, clock, onChange), restarts);
+    Supervisor start(Desired.Task task, ConnectorLedger ledger, int restarts, Runnable onChange) {
+        return start(new TaskThread(task, parts, ledger, clock, onChange), restarts);
     }
 
     private Supervisor start(PluginThread thread, int restarts) {

@@ -7,20 +7,26 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of the connectors and tasks that run on this worker. */
-public record LocalProgress(Map<WorkId, Supervisor> runs, UnaryOperator<String> hideSecrets) {
+public record LocalProgress(
+        Map<WorkId, Supervisor> runs, Function<String, ConnectorLedger> ledgers, UnaryOperator<String> hideSecrets) {
 
     public WorkerProgress of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
         List<WorkerProgress.Connector> connectors = new ArrayList<>();
@@ -28,12 +34,7 @@ public record LocalProgress(Map<WorkId, Supervisor> runs, UnaryOperator<String> 
         List<WorkerProgress.SinkTask> sinks = new ArrayList<>();
         for (ConnectorPlan plan : image.connectors().values()) {
             ConnectorType type = types.apply(plan.config());
-            Supervisor own = runs.get(WorkId.of(plan.name()));
-            connectors.add(
-                    own == null
-                            ? new WorkerProgress.Connector(plan.name(), type, RunState.UNASSIGNED, false, null)
-                            : new WorkerProgress.Connector(
-                                    plan.name(), type, state(own), isSettled(plan, own), error(own)));
+            connectors.add(connector(plan, type));
             for (TaskId id : plan.tasks()) {
                 Supervisor run = runs.get(WorkId.of(id));
                 if (run != null && run.thread() instanceof TaskThread task) {
@@ -67,6 +68,58 @@ public record LocalProgress(Map<WorkId, Supervisor> runs, UnaryOperator<String> 
             }
         }
         return new WorkerProgress(List.copyOf(connectors), List.copyOf(sources), List.copyOf(sinks));
+    }
+
+    private WorkerProgress.Connector connector(ConnectorPlan plan, ConnectorType type) {
+        ConnectorLedger ledger = ledgers.apply(plan.name());
+        List<TaskCounters> tasks = new ArrayList<>();
+        for (TaskId id : plan.tasks()) {
+            Supervisor run = runs.get(WorkId.of(id));
+            if (run != null && run.thread() instanceof TaskThread task) {
+                tasks.add(task.counters());
+            }
+        }
+        Supervisor own = runs.get(WorkId.of(plan.name()));
+        return new WorkerProgress.Connector(
+                plan.name(),
+                type,
+                own == null ? RunState.UNASSIGNED : state(own),
+                own != null && isSettled(plan, own),
+                own == null ? null : error(own),
+                type == ConnectorType.SOURCE ? ofSource(ledger, tasks) : ofSink(ledger, tasks),
+                ledger.warnings().lines(),
+                tasks.stream().flatMap(task -> task.declaredTopics().stream()).collect(Collectors.toSet()));
+    }
+
+    /** The records that an ended task has left unwritten don't count: its successor reads them again. */
+    private static WorkerProgress.Counts ofSource(ConnectorLedger ledger, List<TaskCounters> tasks) {
+        Map<String, Long> produced = ledger.produced();
+        return new WorkerProgress.Counts(
+                sum(produced.values(), Long::longValue),
+                ledger.sourceFiltered(),
+                ledger.sourceSetAside(),
+                sum(tasks, task -> task.in() - task.out() - task.skipped() - task.failed()),
+                produced,
+                Map.of());
+    }
+
+    private static WorkerProgress.Counts ofSink(ConnectorLedger ledger, List<TaskCounters> tasks) {
+        Map<String, ConnectorLedger.Totals> topics = ledger.consumed();
+        Map<String, Long> read = new HashMap<>();
+        Map<String, Long> passedOver = new HashMap<>();
+        topics.forEach((topic, totals) -> {
+            read.put(topic, totals.read());
+            passedOver.put(topic, totals.passedOver());
+        });
+        long filtered = sum(topics.values(), ConnectorLedger.Totals::filtered);
+        long setAside = sum(topics.values(), ConnectorLedger.Totals::setAside);
+        long rest = Math.max(0, sum(read.values(), Long::longValue) - filtered - setAside);
+        long underWay = Math.min(rest, sum(tasks, TaskCounters::undelivered));
+        return new WorkerProgress.Counts(rest - underWay, filtered, setAside, underWay, read, passedOver);
+    }
+
+    private static <T> long sum(Collection<T> parts, ToLongFunction<T> count) {
+        return parts.stream().mapToLong(count).sum();
     }
 
     /** Callers end at the first failure, unless the connector's own config asks for restarts. */

@@ -3,10 +3,15 @@ package dev.millrace.connect.worker.supervision;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.task.ConnectorLedger;
+import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.task.Warnings;
 import dev.millrace.connect.worker.answer.RunState;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +27,8 @@ public abstract class PluginThread {
     final InstantSource clock;
     private final Work work;
     private final ConnectorPlan plan;
+    private final ConnectorLedger ledger;
+    private final Warnings warnings = new Warnings();
     private final Runnable onChange;
     private volatile boolean stopWanted;
     private volatile boolean abandoned;
@@ -32,9 +39,10 @@ public abstract class PluginThread {
     private volatile @Nullable String version;
 
     /** @param onChange called after a change of state and at the thread's end; must not block */
-    PluginThread(Work work, ConnectorPlan plan, InstantSource clock, Runnable onChange) {
+    PluginThread(Work work, ConnectorPlan plan, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
         this.work = work;
         this.plan = plan;
+        this.ledger = ledger;
         this.clock = clock;
         this.onChange = onChange;
         this.busySinceMs = clock.millis();
@@ -55,6 +63,10 @@ public abstract class PluginThread {
 
     private void run(Supplier<@Nullable String> askVersion) {
         try {
+            WarningCapture.begin((logger, line) -> {
+                warnings.add(logger, line);
+                ledger.warnings().add(logger, line);
+            });
             version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
@@ -72,9 +84,19 @@ public abstract class PluginThread {
     /** Keeps the first failure; later ones may follow from it. */
     final synchronized void fail(Throwable cause) {
         if (failure == null) {
-            failure = cause;
+            failure = Failures.outOfMemory(cause)
+                    .map(error -> outOfMemory(error, cause))
+                    .orElse(cause);
             change(RunState.FAILED);
         }
+    }
+
+    private static Throwable outOfMemory(Throwable error, Throwable cause) {
+        return new ConnectException(
+                "out of memory (" + error.getMessage() + ") with a heap of "
+                        + (Runtime.getRuntime().maxMemory() >> 20)
+                        + " MB: give the process more with MILLRACE_HEAP, or the connector smaller batches",
+                cause);
     }
 
     final synchronized void change(RunState next) {
@@ -126,6 +148,11 @@ public abstract class PluginThread {
 
     final @Nullable Throwable failure() {
         return failure;
+    }
+
+    /** Returns the warnings that the plugins have logged since the thread's start. */
+    final List<String> warnings() {
+        return warnings.lines();
     }
 
     final @Nullable String version() {

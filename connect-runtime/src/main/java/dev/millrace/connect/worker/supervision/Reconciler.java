@@ -12,6 +12,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.storage.PlanStore;
@@ -42,6 +43,7 @@ public final class Reconciler {
     private final StatusListener statuses;
     private final InstantSource clock;
     private final Map<WorkId, Supervisor> runs = new ConcurrentHashMap<>();
+    private final Map<String, ConnectorLedger> ledgers = new ConcurrentHashMap<>();
     private final Queue<Broadcast.Restart> requests = new ConcurrentLinkedQueue<>();
     private final Signal signal = new Signal();
     private final Thread thread = new Thread(this::run, "connect-reconciler");
@@ -81,6 +83,11 @@ public final class Reconciler {
         return Map.copyOf(runs);
     }
 
+    /** Returns the counts of a connector on this worker. They last until the connector is deleted. Any thread. */
+    public ConnectorLedger ledger(String connector) {
+        return ledgers.computeIfAbsent(connector, first -> new ConnectorLedger());
+    }
+
     private void run() {
         while (!stopping || !runs.isEmpty()) {
             changed = false;
@@ -114,6 +121,7 @@ public final class Reconciler {
         Map<WorkId, Integer> restarts = supervise(nowMs);
         actions().forEach(action -> act(action, restarts, nowMs));
         offsets.forEach(Supervisor::onReconciled);
+        ledgers.keySet().removeIf(connector -> plan.image().connector(connector) == null);
         statuses.onRuns(runs());
     }
 
@@ -161,10 +169,12 @@ public final class Reconciler {
             stop(WorkId.of(stop.connector()), nowMs);
         } else if (action instanceof Reconciliation.StartConnector start) {
             WorkId id = WorkId.of(start.plan().name());
-            runs.put(id, launcher.start(start.plan(), restarts.getOrDefault(id, 0), this::wake));
+            runs.put(
+                    id, launcher.start(start.plan(), ledger(id.connector()), restarts.getOrDefault(id, 0), this::wake));
         } else if (action instanceof Reconciliation.StartTask start) {
             WorkId id = WorkId.of(start.task().id());
-            runs.put(id, launcher.start(start.task(), restarts.getOrDefault(id, 0), this::wake));
+            runs.put(
+                    id, launcher.start(start.task(), ledger(id.connector()), restarts.getOrDefault(id, 0), this::wake));
         } else if (action instanceof Reconciliation.MoveConnector move) {
             move(WorkId.of(move.connector()), move.target(), nowMs);
         } else if (action instanceof Reconciliation.PauseTask pause) {

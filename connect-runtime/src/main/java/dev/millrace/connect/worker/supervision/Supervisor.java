@@ -1,8 +1,10 @@
 package dev.millrace.connect.worker.supervision;
 
 import dev.millrace.connect.plan.RestartPolicy;
+import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.worker.answer.RunState;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,7 +62,7 @@ final class Supervisor {
         Throwable failure = thread.failure();
         if (failure != null) {
             failed = true;
-            policy.delayMs(restarts, jitter).ifPresent(delayMs -> restartAtMs = nowMs + delayMs);
+            restartDelayMs().ifPresent(delayMs -> restartAtMs = nowMs + delayMs);
             abandonAtMs = Math.min(abandonAtMs, nowMs + stopTimeoutMs);
         }
         return Optional.ofNullable(failure);
@@ -107,7 +109,16 @@ final class Supervisor {
     }
 
     boolean hasBudget() {
-        return policy.delayMs(restarts, jitter).isPresent();
+        return restartDelayMs().isPresent();
+    }
+
+    /** A plugin that has filled the heap would do so again, and endanger all others. Only its own config may ask for that. */
+    private OptionalLong restartDelayMs() {
+        Throwable failure = thread.failure();
+        boolean outOfMemory = failure != null && Failures.outOfMemory(failure).isPresent();
+        return outOfMemory && !thread.plan().config().containsKey(RestartPolicy.ATTEMPTS)
+                ? OptionalLong.empty()
+                : policy.delayMs(restarts, jitter);
     }
 
     long nextDeadlineMs() {

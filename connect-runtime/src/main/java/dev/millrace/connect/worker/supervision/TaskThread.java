@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.supervision;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.WorkerTask;
@@ -26,7 +27,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     private final Desired.Task task;
     private final Parts parts;
 
-    private final TaskCounters counters = new TaskCounters();
+    private final TaskCounters counters;
 
     private final Queue<Runnable> onAbandon = new ConcurrentLinkedQueue<>();
 
@@ -39,8 +40,9 @@ public final class TaskThread extends PluginThread implements TaskClock {
         WorkerTask assemble(Desired.Task task, TaskThread thread);
     }
 
-    TaskThread(Desired.Task task, Parts parts, InstantSource clock, Runnable onChange) {
-        super(Work.of(task.id(), task.plan()), task.plan(), clock, onChange);
+    TaskThread(Desired.Task task, Parts parts, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
+        super(Work.of(task.id(), task.plan()), task.plan(), ledger, clock, onChange);
+        this.counters = new TaskCounters(ledger);
         this.task = task;
         this.parts = parts;
         this.pauseWanted = task.paused();

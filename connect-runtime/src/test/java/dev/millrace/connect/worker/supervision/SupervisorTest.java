@@ -6,6 +6,7 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.Work;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.answer.RunState;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ class SupervisorTest {
             new PluginThread(
                     Work.of("rows"),
                     new ConnectorPlan("rows", Map.of(), 1, TargetState.RUNNING, List.of(), 1, null, null),
+                    new ConnectorLedger(),
                     () -> Instant.ofEpochMilli(nowMs),
                     () -> {}) {
                 @Override
@@ -37,6 +39,17 @@ class SupervisorTest {
                 STOP_TIMEOUT_MS,
                 restarts,
                 jitter);
+    }
+
+    @Test
+    void a_full_heap_gets_a_clear_line_and_no_restart() {
+        Supervisor run = supervisor(0, 0);
+        thread.fail(new IllegalStateException("query failed", new OutOfMemoryError("Java heap space")));
+
+        assertThat(run.check(nowMs).orElseThrow())
+                .hasMessageStartingWith("out of memory (Java heap space)")
+                .hasMessageContaining("MILLRACE_HEAP");
+        assertThat(run.restartAtMs()).isNull();
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.WorkerTask;
 import java.time.InstantSource;
 import java.util.List;
@@ -46,6 +47,7 @@ class TaskThreadTest {
         return new TaskThread(
                 new Desired.Task(new TaskId("rows", 0), CONFIG, plan),
                 (task, thread) -> slow,
+                new ConnectorLedger(),
                 InstantSource.system(),
                 () -> {});
     }

@@ -1,0 +1,102 @@
+package dev.millrace.connect.task;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Owns the counts that all tasks of a connector share on one worker. They outlast restarts of the tasks. Thread-safe. */
+public final class ConnectorLedger {
+
+    private final Map<String, LongAdder> produced = new ConcurrentHashMap<>();
+    private final LongAdder filtered = new LongAdder();
+    private final LongAdder setAside = new LongAdder();
+    private final Map<TopicPartition, PartitionLedger> partitions = new ConcurrentHashMap<>();
+    private final Warnings warnings = new Warnings();
+    private volatile @Nullable InputEnd inputEnd;
+
+    /**
+     * The records that a sink has read from a partition or topic.
+     *
+     * @param passedOver the offsets that the connector has skipped with a seek
+     */
+    public record Totals(long read, long filtered, long setAside, long passedOver) {
+        Totals plus(Totals other) {
+            return new Totals(
+                    read + other.read,
+                    filtered + other.filtered,
+                    setAside + other.setAside,
+                    passedOver + other.passedOver);
+        }
+    }
+
+    void onProduced(String topic, int records) {
+        produced.computeIfAbsent(topic, first -> new LongAdder()).add(records);
+    }
+
+    void onSourceFiltered(int records) {
+        filtered.add(records);
+    }
+
+    void onSourceSetAside() {
+        setAside.increment();
+    }
+
+    /** Notes where a sink task starts to read a partition. */
+    void onAssigned(TopicPartition partition, long position) {
+        partitions
+                .computeIfAbsent(partition, first -> new PartitionLedger(position))
+                .onSeek(position);
+    }
+
+    PartitionLedger of(TopicPartition partition) {
+        return partitions.computeIfAbsent(partition, first -> new PartitionLedger(0));
+    }
+
+    /** Returns the records of a source that the brokers have accepted, by topic. */
+    public Map<String, Long> produced() {
+        Map<String, Long> byTopic = new HashMap<>();
+        produced.forEach((topic, records) -> byTopic.put(topic, records.sum()));
+        return byTopic;
+    }
+
+    public long sourceFiltered() {
+        return filtered.sum();
+    }
+
+    public long sourceSetAside() {
+        return setAside.sum();
+    }
+
+    /** Returns the records of a sink, by topic. */
+    public Map<String, Totals> consumed() {
+        Map<String, Totals> byTopic = new HashMap<>();
+        partitions.forEach((partition, ledger) -> byTopic.merge(partition.topic(), ledger.totals(), Totals::plus));
+        return byTopic;
+    }
+
+    public Warnings warnings() {
+        return warnings;
+    }
+
+    /**
+     * Asks the tasks of a sink to flush when they have read up to these offsets. Returns whether they have done so.
+     *
+     * @param offsets the end of each partition that the sink reads
+     */
+    public synchronized boolean flushAt(Map<TopicPartition, Long> offsets) {
+        InputEnd end = inputEnd;
+        if (end == null || !end.offsets().equals(offsets)) {
+            end = new InputEnd(offsets);
+            inputEnd = end;
+        }
+        return end.isFlushed();
+    }
+
+    @Nullable
+    InputEnd inputEnd() {
+        return inputEnd;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.task.Failures;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.logging.Formatter;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the warnings and errors that plugins log to the owner of the logging thread, each as one line without secrets. A
+ * thread belongs to the owner of the thread that has created it. Thread-safe.
+ */
+public final class WarningCapture extends Handler {
+
+    private static final WarningCapture INSTANCE = new WarningCapture();
+
+    /** Kafka's clients warn of each retry, and the runtime shows its own findings in the status. */
+    private static final List<String> NO_PLUGINS = List.of(
+            "org.apache.kafka.clients.",
+            "org.apache.kafka.common.",
+            "dev.millrace.connect.plugin.",
+            "dev.millrace.connect.task.",
+            "dev.millrace.connect.worker.");
+
+    private static final InheritableThreadLocal<@Nullable BiConsumer<String, String>> OWNER =
+            new InheritableThreadLocal<>();
+
+    private final Formatter messages = new SimpleFormatter();
+
+    private WarningCapture() {}
+
+    /**
+     * Sets the owner of this thread, and of the threads that it creates until {@link #end}.
+     *
+     * @param owner receives the name of the logger and the line; must not block
+     */
+    public static void begin(BiConsumer<String, String> owner) {
+        Logger root = Logger.getLogger("");
+        synchronized (INSTANCE) {
+            if (!List.of(root.getHandlers()).contains(INSTANCE)) {
+                root.addHandler(INSTANCE);
+            }
+        }
+        OWNER.set(owner);
+    }
+
+    public static void end() {
+        OWNER.remove();
+    }
+
+    @Override
+    public void publish(LogRecord record) {
+        if (record.getLevel().intValue() < Level.WARNING.intValue()) {
+            return;
+        }
+        BiConsumer<String, String> owner = OWNER.get();
+        String logger = String.valueOf(record.getLoggerName());
+        if (owner == null || NO_PLUGINS.stream().anyMatch(logger::startsWith)) {
+            return;
+        }
+        Throwable thrown = record.getThrown();
+        String text = messages.formatMessage(record) + (thrown == null ? "" : ": " + Failures.reason(thrown));
+        owner.accept(
+                logger,
+                KnownSecrets.OF_PROCESS
+                        .hide(text)
+                        .replaceAll("\\s*\\R\\s*", " ")
+                        .strip());
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,35 @@
+package dev.millrace.connect.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class WarningsTest {
+
+    private final Warnings warnings = new Warnings();
+
+    @Test
+    void keeps_each_text_once() {
+        warnings.add("a", "first");
+        warnings.add("b", "second");
+        warnings.add("a", "first");
+
+        assertThat(warnings.lines()).containsExactly("first", "second");
+    }
+
+    @Test
+    void leaves_room_beside_a_logger_that_warns_of_each_record() {
+        IntStream.range(0, 1_000).forEach(row -> warnings.add("noisy", "row " + row));
+        warnings.add("quiet", "check the zone");
+
+        assertThat(warnings.lines()).hasSize(10).endsWith("check the zone", Warnings.MORE);
+    }
+
+    @Test
+    void is_bounded_in_number_and_length() {
+        IntStream.range(0, 1_000).forEach(logger -> warnings.add("l" + logger, logger + "x".repeat(10_000)));
+
+        assertThat(warnings.lines()).hasSize(21).allMatch(line -> line.length() < 510);
+    }
+}
