@@ -33,8 +33,9 @@ class TransactionRecordsTest {
         refuse("other", new TransactionAbortedException());
 
         assertThat(records.failure().orElseThrow())
-                .hasMessageStartingWith("Cannot write to topic lines: the record from {file=a} at {line=2} with the key k"
-                        + " has 5000 bytes, more than the topic's max.message.bytes: raise that");
+                .hasMessageStartingWith(
+                        "Cannot write to topic lines: the record from {file=a} at {line=2} with the key k"
+                                + " has 5000 bytes, more than the topic's max.message.bytes: raise that");
     }
 
     @Test

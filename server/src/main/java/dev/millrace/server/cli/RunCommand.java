@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.server.TerminalText;
+import dev.millrace.server.UserError;
 import dev.millrace.server.logging.StopHook;
 import dev.millrace.server.run.PipelineRun;
 import dev.millrace.server.run.RunOptions;
@@ -93,6 +94,7 @@ final class RunCommand implements Command {
             report.lines().forEach(out::println);
         }
         out.flush();
+        report.errors().forEach(error -> ErrorLine.print(invocation.err(), new UserError(error)));
         return report.failed() ? 1 : 0;
     }
 

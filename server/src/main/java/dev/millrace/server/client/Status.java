@@ -36,9 +36,9 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
         }
     }
 
-    /** Removes the name of the exception that wraps most errors of connectors. */
+    /** Removes the names of Connect's exceptions, which wrap most errors of connectors. */
     public static String plain(String error) {
-        return error.replace("org.apache.kafka.connect.errors.ConnectException: ", "");
+        return error.replaceAll("org\\.apache\\.kafka\\.connect\\.errors\\.\\w+: ", "");
     }
 
     public List<Part> parts() {

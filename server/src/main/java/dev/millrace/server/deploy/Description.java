@@ -56,11 +56,15 @@ public record Description(
         status.parts().forEach(part -> table.add(row(part).subList(0, columns)));
         lines.addAll(table.render().lines().toList());
         for (Status.Part part : status.parts()) {
-            List<String> failures = failures(part, traces);
-            if (!failures.isEmpty()) {
+            List<String> notes = failures(part, traces);
+            detailsOf(part)
+                    .path("activity")
+                    .path("warnings")
+                    .forEach(warning -> notes.add("warning: " + warning.asText()));
+            if (!notes.isEmpty()) {
                 lines.add("");
                 lines.add(part.label() + ":");
-                failures.forEach(line -> lines.add("  " + line));
+                notes.forEach(line -> lines.add("  " + line));
             }
         }
         return lines;

@@ -1,6 +1,7 @@
 package dev.millrace.server.logging;
 
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -96,8 +97,10 @@ public final class Logs {
     private static void replaceHandlers(Handler handler) {
         Logger root = Logger.getLogger("");
         for (Handler old : root.getHandlers()) {
-            root.removeHandler(old);
-            old.close();
+            if (!(old instanceof WarningCapture)) {
+                root.removeHandler(old);
+                old.close();
+            }
         }
         handler.setLevel(Level.ALL);
         handler.setFilter(new RoutineLines());

@@ -2,28 +2,39 @@ package dev.millrace.server.run;
 
 import dev.millrace.server.UserError;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Computes the records that a consumer group has not read. Uses the Kafka protocol only, so the group may run in another
  * process, on any cluster. Not thread-safe.
  */
 final class Backlog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
 
     private final Admin admin;
     /** Reads committed records without a group. Distinguishes records from transaction markers at the end of a log. */
@@ -35,28 +46,57 @@ final class Backlog {
     }
 
     /**
+     * The topics of the cluster at one moment.
+     *
+     * @param partitions those of the topics that were asked for
+     */
+    record Listing(Set<String> names, Set<TopicPartition> partitions) {}
+
+    /**
      * The position of a group at one moment.
      *
      * @param assigned whether the group has members with partitions
-     * @param positions the next offset of each partition that the group has or had
+     * @param positions the next offset of each partition that the group has to read
      * @param ends the ends of the same partitions, including open transactions
      */
-    record Snapshot(boolean assigned, Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {}
+    record Snapshot(
+            int members, boolean assigned, Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {}
 
-    Snapshot of(String group) throws InterruptedException {
-        ConsumerGroupDescription description = describe(group);
-        if (description == null) {
-            return new Snapshot(false, Map.of(), Map.of());
-        }
+    Listing list(Predicate<String> withPartitions) throws InterruptedException {
+        Set<String> names = Waiting.on(
+                "list the topics",
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         Set<TopicPartition> partitions = new HashSet<>();
-        description
-                .members()
-                .forEach(member -> partitions.addAll(member.assignment().topicPartitions()));
+        Waiting.on(
+                        "describe the topics",
+                        admin.describeTopics(
+                                        names.stream().filter(withPartitions).toList())
+                                .allTopicNames())
+                .forEach((topic, description) -> description
+                        .partitions()
+                        .forEach(partition -> partitions.add(new TopicPartition(topic, partition.partition()))));
+        return new Listing(names, partitions);
+    }
+
+    /** Returns the position of a sink or job in all its topics, also in those that its consumers have not found yet. */
+    Snapshot of(Subscriber part, Listing topics) throws InterruptedException {
+        ConsumerGroupDescription description = describe(part.group());
+        Collection<MemberDescription> members = description == null ? List.of() : description.members();
+        Set<TopicPartition> partitions = new HashSet<>();
+        members.forEach(member -> partitions.addAll(member.assignment().topicPartitions()));
         boolean assigned = !partitions.isEmpty();
-        Map<TopicPartition, OffsetAndMetadata> offsets = Waiting.on(
-                "read the offsets of group " + group,
-                admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
-        partitions.addAll(offsets.keySet());
+        Map<TopicPartition, OffsetAndMetadata> offsets = description == null
+                ? Map.of()
+                : Waiting.on(
+                        "read the offsets of group " + part.group(),
+                        admin.listConsumerGroupOffsets(part.group()).partitionsToOffsetAndMetadata());
+        if (part.isJob()) {
+            partitions.addAll(offsets.keySet()); // A rebalance may hide some of its internal topics.
+        }
+        partitions.removeIf(partition -> !topics.names().contains(partition.topic()));
+        topics.partitions().stream()
+                .filter(partition -> part.reads(partition.topic()))
+                .forEach(partitions::add);
         Map<TopicPartition, Long> starts = offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest());
         Map<TopicPartition, Long> positions = new HashMap<>();
@@ -68,7 +108,7 @@ final class Backlog {
                             Objects.requireNonNull(starts.get(partition)),
                             Objects.requireNonNull(ends.get(partition))));
         }
-        return new Snapshot(assigned, positions, ends);
+        return new Snapshot(members.size(), assigned, positions, ends);
     }
 
     /** Returns the start of the log when nothing is committed, or when the committed offset has expired. */
@@ -85,6 +125,24 @@ final class Backlog {
                                 .all())
                 .forEach((partition, found) -> offsets.put(partition, found.offset()));
         return offsets;
+    }
+
+    /** Returns whether a topic is compacted; also true if the cluster does not tell. */
+    boolean isCompacted(String topic) {
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return admin.describeConfigs(Set.of(resource))
+                .all()
+                .thenApply(configs -> Objects.requireNonNull(configs.get(resource))
+                        .get(TopicConfig.CLEANUP_POLICY_CONFIG)
+                        .value()
+                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT))
+                .toCompletionStage()
+                .exceptionally(error -> {
+                    LOG.warn("Taken as compacted, its config is unknown: topic={} error={}", topic, error.toString());
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
     }
 
     /** Returns null when the group has had no members yet. */

@@ -7,6 +7,7 @@ import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsConfig;
+import dev.millrace.streams.Topology;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kafka.KafkaJob;
 import java.net.URLClassLoader;
@@ -20,13 +21,15 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.kafka.common.config.ConfigException;
-import org.jspecify.annotations.Nullable;
 
 /** Creates a pipeline's jobs from their classes and runs them in this process. */
 final class JobHost {
 
     /** Short, so that a killed and restarted job does not wait long for its former member. */
     private static final int SESSION_TIMEOUT_MS = 6_000;
+
+    /** The time in which a job finds topics that other parts of the run create. */
+    private static final int METADATA_AGE_MS_MAX = 3_000;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -63,14 +66,14 @@ final class JobHost {
 
     RunningJob start(String name, Pipeline.Job job, String bootstrapServers, Path data) {
         return withJobClasses(() -> {
-            Application created = create(name, job, config(name, job, bootstrapServers, data));
-            created.application().start();
+            RunningJob created = create(name, job, config(name, job, bootstrapServers, data));
+            created.start();
             return created;
         });
     }
 
     /** Lets settings name classes of the job, such as serdes. The job's threads inherit the loader. */
-    private Application withJobClasses(Supplier<Application> work) {
+    private RunningJob withJobClasses(Supplier<RunningJob> work) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(classes);
@@ -81,17 +84,20 @@ final class JobHost {
         }
     }
 
-    private Application create(String name, Pipeline.Job job, Map<String, Object> config) {
+    private RunningJob create(String name, Pipeline.Job job, Map<String, Object> config) {
         try {
             Class<?> type = Class.forName(job.className(), true, classes);
             var context = new JobContext(name, job.settings());
             if (Job.class.isAssignableFrom(type)) {
                 var made = (Job) type.getConstructor().newInstance();
-                var application = new StreamsApplication(made.build(context), config);
-                return new Application(name, application, application::close);
+                Topology topology = made.build(context);
+                var application = new StreamsApplication(topology, config);
+                var topics = new JobTopics(topology.sourceTopics(), List.of(), topology.sinkTopics());
+                return new RunningJob(new Application(name, application, application::close), topics);
             }
             if (KafkaJob.class.isAssignableFrom(type)) {
-                return KafkaJobs.create((KafkaJob) type.getConstructor().newInstance(), context, config);
+                var made = new ObservedKafkaJob((KafkaJob) type.getConstructor().newInstance());
+                return new RunningJob(KafkaJobs.create(made, context, config), made.topics());
             }
             throw new UserError("job " + name + ": " + job.className() + " does not implement " + Job.class.getName()
                     + " or " + KafkaJob.class.getName());
@@ -130,6 +136,7 @@ final class JobHost {
         config.put(StreamsConfig.STATE_DIR_CONFIG, data.resolve("state").toString());
         config.put("consumer.session.timeout.ms", SESSION_TIMEOUT_MS);
         config.put("consumer.heartbeat.interval.ms", SESSION_TIMEOUT_MS / 3);
+        config.put("metadata.max.age.ms", METADATA_AGE_MS_MAX);
         config.putAll(job.config());
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, applicationId(name, job));
         config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
@@ -137,25 +144,14 @@ final class JobHost {
     }
 
     /** A job of either API. {@code stop} closes it within a timeout. */
-    record Application(String name, StreamsApplication application, Consumer<Duration> stop) implements RunningJob {
-
-        @Override
-        public long processed() {
-            return application.metrics().processed();
-        }
-
-        @Override
-        public @Nullable Throwable failure() {
-            return application.failure();
-        }
+    record Application(String name, StreamsApplication application, Consumer<Duration> stop) implements AutoCloseable {
 
         @Override
         public void close() {
             stop.accept(STOP_TIMEOUT);
         }
 
-        @Override
-        public void abandon() {
+        void abandon() {
             stop.accept(Duration.ZERO);
         }
     }

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -206,10 +206,30 @@ public final class PipelineRun {
                 jobs.add(jobHost.start(job.getKey(), job.getValue(), server.bootstrapServers(), data));
             }
             Supplier<WorkerProgress> worker = start(part.connectors(), server);
-            var end = new EndOfInput(groups(part.whole(), jobHost), new Backlog(admin, reader));
-            boolean through = follow(part, server, worker, jobs, end, untilDone, startedMs);
+            Supplier<Progress> progress = () -> new Progress(
+                    part.whole(),
+                    worker.get(),
+                    jobs.stream().map(RunningJob::progress).toList());
+            var watch = new RunWatch(
+                    subscribers(progress.get(), jobHost),
+                    new Backlog(admin, reader),
+                    (sink, ends) -> server.connectWorker().flushAt(sink, ends),
+                    console,
+                    LiveView.of(part, sink -> server.connectWorker().classLoader(sink)),
+                    startedMs);
+            Optional<List<Finding>> findings = follow(part, server, progress, watch, untilDone);
             jobs.forEach(RunningJob::close);
-            return report(part.whole(), new Progress(worker.get(), jobs), reader, server, data, through, startedMs);
+            Outcome outcome = findings.isEmpty()
+                    ? Outcome.stopped(progress.get())
+                    : new Outcome(
+                            true,
+                            progress.get(),
+                            findings.get(),
+                            new DeadLetters(reader).count(part.whole().errors().deadLetterTopics()));
+            return outcome.report(
+                    (System.currentTimeMillis() - startedMs) / 1000.0,
+                    data.toAbsolutePath().normalize().toString(),
+                    server.bootstrapServers());
         } catch (RuntimeException e) {
             try {
                 requireStorage(server);
@@ -243,39 +263,28 @@ public final class PipelineRun {
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** Watches the run. Returns true when all input is processed, and false when the run is stopped. */
-    private boolean follow(
-            PipelinePart part,
-            MillraceServer server,
-            Supplier<WorkerProgress> worker,
-            List<RunningJob> jobs,
-            EndOfInput end,
-            boolean untilDone,
-            long startedMs)
+    /** Watches the run. Returns the findings of its last checks when all input is processed, and nothing when it is stopped. */
+    private Optional<List<Finding>> follow(
+            PipelinePart part, MillraceServer server, Supplier<Progress> snapshots, RunWatch watch, boolean untilDone)
             throws InterruptedException {
-        List<LiveView> views = LiveView.of(part, sink -> server.connectWorker().classLoader(sink));
-        while (true) {
-            var progress = new Progress(worker.get(), jobs);
+        do {
+            Progress progress = snapshots.get();
             // Checked before the errors that follow from it.
             requireStorage(server);
             progress.requireNoFailure();
             long nowMs = System.currentTimeMillis();
-            views.forEach(view -> view.lines(progress.sinks(), nowMs).forEach(console::line));
-            console.progress(progress.line((nowMs - startedMs) / 1000.0), nowMs);
-            if (untilDone
-                    && progress.worker().connectors().size()
-                            == part.connectors().size()
-                    && progress.worker().sourcesAreIdle()) {
-                if (end.reached()) {
-                    return true;
+            watch.show(progress, nowMs);
+            if (untilDone) {
+                Optional<List<Finding>> findings = watch.finish(
+                        progress, progress.inputHasEnded(part.connectors().size()), nowMs);
+                if (findings.isPresent()) {
+                    return findings;
                 }
             } else {
-                end.notYet();
+                watch.warnOfMissingTopics(progress, nowMs);
             }
-            if (stop.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-                return false;
-            }
-        }
+        } while (!stop.await(TICK_MS, TimeUnit.MILLISECONDS));
+        return Optional.empty();
     }
 
     private void requireStorage(MillraceServer server) {
@@ -291,49 +300,20 @@ public final class PipelineRun {
         }
     }
 
-    /** Returns the consumer groups of all parts of the pipeline, wherever they run. */
-    private static List<String> groups(Pipeline pipeline, JobHost jobHost) {
-        List<String> groups = new ArrayList<>();
-        pipeline.jobs().forEach((name, job) -> groups.add(jobHost.applicationId(name, job)));
-        pipeline.connectors().forEach((name, config) -> {
+    /** Returns the jobs and sinks of the pipeline, wherever they run. */
+    private static List<Subscriber> subscribers(Progress progress, JobHost jobHost) {
+        List<Subscriber> parts = new ArrayList<>();
+        progress.pipeline().jobs().forEach((name, job) -> {
+            String group = jobHost.applicationId(name, job);
+            parts.add(progress.job(name)
+                    .map(local -> Subscriber.ofJob(name, group, local.topics()))
+                    .orElseGet(() -> Subscriber.withUnknownTopics(name, Account.Kind.JOB, group)));
+        });
+        progress.pipeline().connectors().forEach((name, config) -> {
             if (PipelinePart.isSink(config)) {
-                groups.add("connect-" + name);
+                parts.add(Subscriber.ofSink(name, config));
             }
         });
-        return groups;
-    }
-
-    private RunReport report(
-            Pipeline pipeline,
-            Progress progress,
-            Consumer<byte[], byte[]> reader,
-            MillraceServer server,
-            Path data,
-            boolean through,
-            long startedMs) {
-        Map<String, Long> setAside = new TreeMap<>();
-        Map<String, Long> reasons = new TreeMap<>();
-        if (through) {
-            for (DeadLetters.Count count :
-                    new DeadLetters(reader).count(pipeline.errors().deadLetterTopics())) {
-                setAside.put(count.topic(), count.records());
-                count.reasons().forEach((reason, times) -> reasons.merge(reason, times, Long::sum));
-            }
-        }
-        long failed = progress.failed()
-                + setAside.values().stream().mapToLong(Long::longValue).sum();
-        return new RunReport(
-                pipeline.name(),
-                through,
-                (System.currentTimeMillis() - startedMs) / 1000.0,
-                progress.sources(),
-                progress.processed(),
-                progress.sinks(),
-                setAside,
-                reasons,
-                failed > 0 && !pipeline.errors().tolerated(),
-                data.toAbsolutePath().normalize().toString(),
-                server.bootstrapServers(),
-                List.of());
+        return parts;
     }
 }

@@ -1,20 +1,23 @@
 package dev.millrace.server.run;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The result of a run.
  *
  * @param pipeline its name
  * @param through whether all input was processed at the end
+ * @param stopped whether the run has ended on request
  * @param seconds the duration
- * @param sources records written to topics, by connector
- * @param jobs processed records, by job
- * @param sinks records delivered, by connector
+ * @param parts the sources, jobs and sinks of this process
  * @param setAside records in dead letter topics, by topic, including earlier runs on the same data
  * @param reasons the number of failed records for each reason
- * @param failed whether the exit status is not 0
+ * @param errors the reasons why the exit status is not 0, one line each
  * @param data the data folder
  * @param bootstrapServers the addresses of the cluster with the topics
  * @param lines the report as text
@@ -22,28 +25,56 @@ import java.util.Map;
 public record RunReport(
         String pipeline,
         boolean through,
+        boolean stopped,
         double seconds,
-        Map<String, Long> sources,
-        Map<String, Long> jobs,
-        Map<String, Long> sinks,
+        List<Account> parts,
         Map<String, Long> setAside,
         Map<String, Long> reasons,
-        boolean failed,
+        List<String> errors,
         String data,
         String bootstrapServers,
         List<String> lines) {
+
+    /** Returns the records written to topics, by connector. */
+    @JsonProperty
+    public Map<String, Long> sources() {
+        return byName(parts, Account.Kind.SOURCE, Account::written);
+    }
+
+    /** Returns the processed records, by job. */
+    @JsonProperty
+    public Map<String, Long> jobs() {
+        return byName(parts, Account.Kind.JOB, Account::read);
+    }
+
+    /** Returns the written records, by connector. */
+    @JsonProperty
+    public Map<String, Long> sinks() {
+        return byName(parts, Account.Kind.SINK, Account::written);
+    }
+
+    /** Returns whether the exit status is not 0. */
+    @JsonProperty
+    public boolean failed() {
+        return !errors.isEmpty();
+    }
+
+    static Map<String, Long> byName(List<Account> parts, Account.Kind kind, ToLongFunction<Account> figure) {
+        return parts.stream()
+                .filter(part -> part.kind() == kind)
+                .collect(Collectors.toMap(Account::name, figure::applyAsLong, Long::sum, TreeMap::new));
+    }
 
     RunReport with(List<String> newLines) {
         return new RunReport(
                 pipeline,
                 through,
+                stopped,
                 seconds,
-                sources,
-                jobs,
-                sinks,
+                parts,
                 setAside,
                 reasons,
-                failed,
+                errors,
                 data,
                 bootstrapServers,
                 newLines);

@@ -43,6 +43,8 @@ final class RunServerConfig {
         settings.put("connect.offset.flush.interval.ms", "1000");
         settings.put("connect.consumer.session.timeout.ms", Integer.toString(SESSION_TIMEOUT_MS));
         settings.put("connect.consumer.heartbeat.interval.ms", Integer.toString(SESSION_TIMEOUT_MS / 3));
+        // A misspelt topic of a sink must stay missing, to be noticed.
+        settings.put("connect.consumer.allow.auto.create.topics", "false");
         return ServerConfig.of(settings, ServerConfig.parseOverrides(options.overrides()));
     }
 }

@@ -1,23 +1,58 @@
 package dev.millrace.server.run;
 
-import org.jspecify.annotations.Nullable;
+import dev.millrace.connect.task.Warnings;
+import dev.millrace.connect.worker.supervision.WarningCapture;
+import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.StreamsMetrics;
 
 /** A streams job that runs in this process. */
-interface RunningJob extends AutoCloseable {
+final class RunningJob {
 
-    String name();
+    private final JobHost.Application job;
+    private final JobTopics topics;
+    private final Warnings warnings = new Warnings();
 
-    /** Returns the number of input records processed since the start. */
-    long processed();
+    RunningJob(JobHost.Application job, JobTopics topics) {
+        this.job = job;
+        this.topics = topics;
+    }
 
-    /** Returns the error that has ended the job, or null. */
-    @Nullable
-    Throwable failure();
+    /** Starts the job's threads. The warnings of its own code count; those of the engine are about retries and rebalances. */
+    void start() {
+        WarningCapture.begin((logger, line) -> {
+            if (!logger.startsWith("dev.millrace.streams.")) {
+                warnings.add(logger, line);
+            }
+        });
+        try {
+            job.application().start();
+        } finally {
+            WarningCapture.end();
+        }
+    }
+
+    JobProgress progress() {
+        StreamsApplication application = job.application();
+        StreamsMetrics metrics = application.metrics();
+        var account = new Account(
+                job.name(),
+                Account.Kind.JOB,
+                metrics.processed(),
+                metrics.produced(),
+                metrics.droppedLate() + metrics.droppedInvalid(),
+                metrics.failed(),
+                warnings.lines());
+        return new JobProgress(
+                account, topics, metrics.consumed(), application.threads().size(), application.failure());
+    }
 
     /** Commits processed records and stops. */
-    @Override
-    void close();
+    void close() {
+        job.close();
+    }
 
     /** Stops without waiting for commits. */
-    void abandon();
+    void abandon() {
+        job.abandon();
+    }
 }

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes the summary of a run: the number of processed and failed records, the reasons, the pipeline's queries, and the
- * place of the data.
+ * Writes the summary of a run: the records and warnings of each part, the reasons of failed records, the pipeline's queries,
+ * and the place of the data.
  */
 final class Summary {
 
@@ -27,15 +27,11 @@ final class Summary {
             }
             lines.add("");
         }
-        lines.add(String.format(
-                Locale.ROOT,
-                "%s %s after %.1f s",
-                report.pipeline(),
-                report.through() ? "is through" : "was stopped before its end",
-                report.seconds()));
-        report.sources().forEach((name, count) -> lines.add(line(name, count, "read")));
-        report.jobs().forEach((name, count) -> lines.add(line(name, count, "processed")));
-        report.sinks().forEach((name, count) -> lines.add(line(name, count, "written")));
+        lines.add(String.format(Locale.ROOT, "%s %s after %.1f s", report.pipeline(), state(report), report.seconds()));
+        for (Account part : report.parts()) {
+            lines.add(line(part));
+            part.warnings().forEach(warning -> lines.add("      warning: " + warning));
+        }
         report.setAside().forEach((topic, count) -> lines.add(line(topic, count, "set aside")));
         report.reasons().entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
@@ -46,6 +42,25 @@ final class Summary {
         lines.add("  topics on " + report.bootstrapServers());
         lines.replaceAll(TerminalText::line);
         return lines;
+    }
+
+    private static String state(RunReport report) {
+        if (report.through()) {
+            return "is through";
+        }
+        return report.stopped() ? "was stopped before its end" : "is incomplete";
+    }
+
+    private static String line(Account part) {
+        boolean sink = part.kind() == Account.Kind.SINK;
+        return line(part.name(), part.progress(), part.verb())
+                + String.format(
+                        Locale.ROOT,
+                        ", %,d %s, %,d filtered, %,d set aside",
+                        sink ? part.read() : part.written(),
+                        sink ? "read" : "written",
+                        part.filtered(),
+                        part.setAside());
     }
 
     private static String line(String name, long count, String what) {

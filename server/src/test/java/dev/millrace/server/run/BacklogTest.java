@@ -103,7 +103,10 @@ class BacklogTest {
     private boolean isEmpty() throws InterruptedException {
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
             var backlog = new Backlog(admin, probe);
-            return backlog.isEmpty(backlog.of(partition.topic()));
+            var sink = Subscriber.ofSink(
+                    "sink",
+                    Map.of("topics.regex", partition.topic() + ".*", "consumer.override.group.id", partition.topic()));
+            return backlog.isEmpty(backlog.of(sink, backlog.list(sink::reads)));
         }
     }
 
@@ -125,6 +128,19 @@ class BacklogTest {
         commit(2);
         expire(RECORDS);
         assertThat(isEmpty()).isTrue();
+    }
+
+    @Test
+    void has_the_records_of_a_topic_that_the_group_has_not_found_yet() throws Exception {
+        commit(RECORDS);
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", server.bootstrapServers()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(partition.topic() + "_new", new byte[1]))
+                    .get();
+        }
+        assertThat(isEmpty()).isFalse();
     }
 
     @Test

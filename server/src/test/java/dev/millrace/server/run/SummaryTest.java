@@ -28,13 +28,16 @@ class SummaryTest {
                 new RunReport(
                         "orders",
                         through,
+                        !through,
                         1.25,
-                        Map.of("files", 1_234L),
-                        Map.of("counts", 5L),
-                        Map.of("table", 6L),
+                        List.of(
+                                new Account(
+                                        "files", Account.Kind.SOURCE, 1_234, 1_230, 1, 3, List.of("check the zone")),
+                                new Account("counts", Account.Kind.JOB, 5, 8, 0, 0, List.of()),
+                                new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of())),
                         Map.of("bad", 3L),
                         Map.of("no time", 2L, "too short\n\u001b[2J", 1L),
-                        false,
+                        List.of(),
                         "/data",
                         "b:9092",
                         List.of()),
@@ -46,9 +49,10 @@ class SummaryTest {
         assertThat(summary(true))
                 .containsSequence(
                         "orders is through after 1.3 s",
-                        "  files: 1,234 records read",
-                        "  counts: 5 records processed",
-                        "  table: 6 records written",
+                        "  files: 1,234 records read, 1,230 written, 1 filtered, 3 set aside",
+                        "      warning: check the zone",
+                        "  counts: 5 records processed, 8 written, 0 filtered, 0 set aside",
+                        "  table: 6 records written, 8 read, 2 filtered, 0 set aside",
                         "  bad: 3 records set aside",
                         "      2× no time",
                         "      1× too short\\n\\u001b[2J",

@@ -1,0 +1,17 @@
+package dev.millrace.server.run;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of a job that runs in this process.
+ *
+ * @param consumed the records that it has polled
+ * @param threads its members in its group
+ * @param failure the error that has ended the job, or null
+ */
+record JobProgress(
+        Account account,
+        JobTopics topics,
+        long consumed,
+        int threads,
+        @Nullable Throwable failure) {}
