@@ -7,8 +7,7 @@ import dev.millrace.broker.statemachine.Decision;
 import java.util.List;
 
 /**
- * Converts a group of another kind to a classic group, once all its members use the classic protocol. The members learn
- * of it by a rebalance.
+ * Converts a group of another kind to a classic group, once all its members use the classic protocol.
  *
  * @param generation that the members are in
  * @param protocol that all members support
@@ -16,8 +15,11 @@ import java.util.List;
  */
 public record ClassicGroupConversion(String groupId, int generation, String protocol, List<Member> members) {
 
-    /** @param decision that deletes the other group */
-    public void decide(GroupConfig config, long nowMs, Decision.Builder<GroupEvent> decision) {
+    /**
+     * @param rebalances false if each member already has its assignment
+     * @param decision that deletes the other group
+     */
+    public void decide(GroupConfig config, boolean rebalances, long nowMs, Decision.Builder<GroupEvent> decision) {
         ClassicGroupDecision draft = new ClassicGroupDecision(new ClassicGroup(groupId), config, nowMs, decision);
         draft.record(new GroupStored(
                 groupId,
@@ -28,7 +30,9 @@ public record ClassicGroupConversion(String groupId, int generation, String prot
                 nowMs,
                 members.stream().map(this::stored).toList()));
         draft.group().members().forEach(draft::extendSession);
-        draft.startRebalance("all members use the classic protocol");
+        if (rebalances) {
+            draft.startRebalance("all members use the classic protocol");
+        }
     }
 
     private GroupStored.StoredMember stored(Member member) {

@@ -109,7 +109,11 @@ final class ClassicMemberRules implements ClassicRequestRules {
         ConsumerSubscription subscription = subscription(memberId, protocols);
         ConsumerMember before = instanceId == null ? group.member(memberId) : admit(instanceId, memberId, unknown);
         ConsumerMember member = new ConsumerMember(
-                new Member.Identity(memberId, instanceId, command.clientId(), command.clientHost()),
+                new Member.Identity(
+                        memberId,
+                        instanceId == null && before != null ? before.instanceId() : instanceId,
+                        command.clientId(),
+                        command.clientHost()),
                 subscription.message().rackId(),
                 request.rebalanceTimeoutMs(),
                 Collections.unmodifiableSortedSet(
@@ -117,7 +121,12 @@ final class ClassicMemberRules implements ClassicRequestRules {
                 "",
                 null,
                 new ConsumerMember.Classic(request.sessionTimeoutMs(), protocols));
-        draft.update(before, member, subscription.owned(topics));
+        boolean downgrades = replacesLastConsumer(before);
+        if (downgrades) {
+            draft.updateWithinTarget(before, member, subscription.owned(topics));
+        } else {
+            draft.update(before, member, subscription.owned(topics));
+        }
         draft.rejoined(memberId);
         draft.extendSession(memberId, request.sessionTimeoutMs());
         draft.awaitSync(memberId, request.rebalanceTimeoutMs());
@@ -127,7 +136,9 @@ final class ClassicMemberRules implements ClassicRequestRules {
                 .setProtocolType(ConsumerSubscription.PROTOCOL_TYPE)
                 .setProtocolName(protocols.get(0).name())
                 .setLeader("");
-        maybeDowngrade(before);
+        if (downgrades) {
+            draft.downgrade(!draft.isReconciled());
+        }
         return answer;
     }
 
@@ -179,15 +190,13 @@ final class ClassicMemberRules implements ClassicRequestRules {
         return former == null ? null : draft.replace(former, memberId);
     }
 
-    /** Converts the group if the last member that used the consumer protocol came back with the classic one. */
-    private void maybeDowngrade(@Nullable ConsumerMember before) {
-        boolean replaced = before != null && !before.isClassic();
-        if (replaced
-                && draft.group().isClassicExcept(List.of())
+    /** Returns whether the last member with the consumer protocol is back with the classic one, and the group may be converted. */
+    private boolean replacesLastConsumer(@Nullable ConsumerMember before) {
+        return before != null
+                && !before.isClassic()
+                && draft.group().isClassicExcept(List.of(before.id()))
                 && config.consumer().migration().downgrades()
-                && draft.group().size() <= config.maxSize()) {
-            draft.downgrade();
-        }
+                && draft.group().size() <= config.maxSize();
     }
 
     /** @throws ApiException with the error for the client */

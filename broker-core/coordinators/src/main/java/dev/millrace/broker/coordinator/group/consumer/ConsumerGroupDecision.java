@@ -175,6 +175,20 @@ final class ConsumerGroupDecision {
         reconcile(member, owned, changed);
     }
 
+    /** As {@link #update}, but computes no new target: the leader of a classic group is about to. */
+    void updateWithinTarget(@Nullable ConsumerMember before, ConsumerMember member, @Nullable Set<PartitionId> owned) {
+        boolean changed = subscribe(before, member);
+        refresh(changed, changed && matters(before, member));
+        reconcile(member, owned, changed);
+    }
+
+    /** Returns whether the target is up to date, and all members have reached it. */
+    boolean isReconciled() {
+        return group.epoch() == group.targetEpoch()
+                && group.members().stream()
+                        .allMatch(member -> group.current(member.id()).isReconciledTo(group.targetEpoch()));
+    }
+
     /** Stores the member, and returns whether its subscription changed. */
     private boolean subscribe(@Nullable ConsumerMember before, ConsumerMember member) {
         if (before == null) {
@@ -319,16 +333,16 @@ final class ConsumerGroupDecision {
         boolean consumers = gone.stream().anyMatch(member -> !member.isClassic());
         gone.forEach(this::drop);
         if (last && consumers && config.consumer().migration().downgrades() && group.size() <= config.maxSize()) {
-            downgrade();
+            downgrade(true);
             return;
         }
         removeUnusedRegexes();
         bumpEpoch(true);
     }
 
-    /** Converts the group to a classic group, which rebalances. All members must use the classic protocol. */
-    void downgrade() {
-        ConsumerGroupDowngrade.of(group, topics, config, nowMs, decision);
+    /** Converts the group to a classic group. All members must use the classic protocol. */
+    void downgrade(boolean rebalances) {
+        ConsumerGroupDowngrade.of(group, topics, config, rebalances, nowMs, decision);
     }
 
     private void drop(ConsumerMember member) {

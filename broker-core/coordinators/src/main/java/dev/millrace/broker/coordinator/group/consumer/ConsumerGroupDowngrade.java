@@ -18,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a group of the consumer protocol to a classic group, once all its members use the classic protocol. The new
- * group rebalances.
+ * Converts a group of the consumer protocol to a classic group, once all its members use the classic protocol.
  */
 final class ConsumerGroupDowngrade {
 
@@ -31,6 +30,7 @@ final class ConsumerGroupDowngrade {
             ConsumerGroup group,
             ClusterTopics topics,
             GroupConfig config,
+            boolean rebalances,
             long nowMs,
             Decision.Builder<GroupEvent> decision) {
         LOG.info("group is downgraded: group={} epoch={} members={}", group.id(), group.epoch(), group.size());
@@ -40,7 +40,7 @@ final class ConsumerGroupDowngrade {
             decision.cancel(new ExpireClassicSync(group.id(), member.id()));
         }
         group.deletion().forEach(decision::event);
-        takeover(group, topics).decide(config, nowMs, decision);
+        takeover(group, topics).decide(config, rebalances, nowMs, decision);
     }
 
     private static ClassicGroupConversion takeover(ConsumerGroup group, ClusterTopics topics) {

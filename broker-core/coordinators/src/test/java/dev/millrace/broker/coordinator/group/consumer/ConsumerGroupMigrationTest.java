@@ -322,6 +322,37 @@ final class ConsumerGroupMigrationTest {
             assertThat(again.members()).hasSize(1);
         }
 
+        private JoinGroupResponseData comeBackAsClassic() {
+            return host.join(client("second").topics("t").instance("second")).answer();
+        }
+
+        @Test
+        void goes_on_without_a_rebalance_if_it_is_static_and_comes_back_with_the_classic_protocol() {
+            consumer.instance("second");
+            mixed();
+            host.advance(INTERVAL_MS);
+
+            JoinGroupResponseData joined = comeBackAsClassic();
+
+            assertThat(joined.generationId()).isEqualTo(2);
+            assertThat(group().type()).isEqualTo("classic");
+            assertThat(group().state()).isEqualTo("Stable");
+            assertThat(partitions(sync(joined))).matches("t\\[\\d, \\d]");
+            assertThat(host.heartbeat(memberId, 2)).isEqualTo(Errors.NONE);
+        }
+
+        @Test
+        void rebalances_from_the_old_generation_if_that_member_has_changed_its_subscription() {
+            consumer.instance("second");
+            mixed();
+            consumer.subscribe("t", "u").heartbeatInFull();
+            assertThat(consumer.epoch()).isEqualTo(2);
+            host.advance(INTERVAL_MS);
+
+            assertThat(comeBackAsClassic().generationId()).isEqualTo(2);
+            assertThat(group().state()).isEqualTo("PreparingRebalance");
+        }
+
         @Test
         void stores_its_members_in_the_log() {
             mixed();
