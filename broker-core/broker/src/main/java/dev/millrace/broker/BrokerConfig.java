@@ -75,6 +75,7 @@ public final class BrokerConfig {
     private final PartitionSettings partitionSettings;
     private final List<CreateTopics.NewTopic> internalTopics;
     private final GroupConfig groupConfig;
+    private final int offsetsCommitTimeoutMs;
     private final TransactionConfig transactionConfig;
     private final boolean autoCreateTopics;
     private final int fetchBytesMax;
@@ -114,6 +115,7 @@ public final class BrokerConfig {
         this.internalTopics =
                 InternalTopicSpecifications.of(settings, cluster == null ? 1 : cluster.internalReplicas());
         this.groupConfig = groups(settings);
+        this.offsetsCommitTimeoutMs = settings.intOf("offsets.commit.timeout.ms");
         this.transactionConfig = transactions(settings);
         this.autoCreateTopics = settings.booleanOf("auto.create.topics.enable");
         this.fetchBytesMax = settings.intOf("fetch.max.bytes");
@@ -245,6 +247,10 @@ public final class BrokerConfig {
 
     GroupConfig groupConfig() {
         return groupConfig;
+    }
+
+    int offsetsCommitTimeoutMs() {
+        return offsetsCommitTimeoutMs;
     }
 
     TransactionConfig transactionConfig() {

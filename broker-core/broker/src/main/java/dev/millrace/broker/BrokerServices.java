@@ -48,7 +48,12 @@ final class BrokerServices {
             }
         });
         coordinatorTopics = new CoordinatorTopics(metadata, config.internalTopics(), partitions::isOffline);
-        groups = new GroupCoordinator(config.groupConfig(), metadata, coordinatorTopics, environment.diskPool());
+        groups = new GroupCoordinator(
+                config.groupConfig(),
+                config.offsetsCommitTimeoutMs(),
+                metadata,
+                coordinatorTopics,
+                environment.diskPool());
         transactions = new TransactionCoordinator(
                 config,
                 metadata,

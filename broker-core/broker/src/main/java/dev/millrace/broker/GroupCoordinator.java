@@ -36,7 +36,8 @@ final class GroupCoordinator {
     private final InternalTopics topics;
     private final boolean consumerProtocolEnabled;
 
-    GroupCoordinator(GroupConfig config, MetadataService metadata, InternalTopics topics, Executor diskPool) {
+    GroupCoordinator(
+            GroupConfig config, long timeoutMs, MetadataService metadata, InternalTopics topics, Executor diskPool) {
         this.metadata = metadata;
         this.topics = topics;
         this.consumerProtocolEnabled = config.consumer().enabled();
@@ -47,6 +48,7 @@ final class GroupCoordinator {
                 new GroupEventCodec(),
                 EffectHandler.none(),
                 diskPool);
+        runtime.limitWaits(timeoutMs);
     }
 
     private int partitionCount() {

@@ -5,6 +5,7 @@ import dev.millrace.broker.log.ReplayedBatch;
 import dev.millrace.broker.log.batch.BatchBuilder;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.statemachine.Loop;
+import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.statemachine.ShardRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -89,6 +90,11 @@ final class LeaderPartition implements ShardPartition {
     @Override
     public long highWatermark() {
         return partition.highWatermark();
+    }
+
+    @Override
+    public void confirmLeadership(long timeoutMs, ResponseCallback<Boolean> callback) {
+        partition.leadershipCheck().confirm(timeoutMs, callback);
     }
 
     @Override

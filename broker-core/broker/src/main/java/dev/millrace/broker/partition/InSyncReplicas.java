@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,6 +137,13 @@ final class InSyncReplicas {
     private boolean isEligible(int replica, FollowerProgress follower) {
         ReplicaCluster cluster = partition.cluster();
         return cluster != null && cluster.isEligible(replica, follower.brokerEpoch);
+    }
+
+    /** Returns whether a condition holds for each follower in the committed or the proposed ISR. */
+    boolean allMembers(IntPredicate condition) {
+        Stream<Integer> proposed = proposal == null ? Stream.empty() : proposal.brokerEpochs().keySet().stream();
+        return Stream.concat(partition.image().isr().stream(), proposed)
+                .allMatch(replica -> replica == nodeId || condition.test(replica));
     }
 
     /** Returns the lowest log start offset in the ISR. */

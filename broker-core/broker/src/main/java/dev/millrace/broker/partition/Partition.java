@@ -39,6 +39,7 @@ public final class Partition {
     private final StorageListener storageEvents;
     private final PartitionReads reads = new PartitionReads(this);
     private final PartitionFollower follower = new PartitionFollower(this);
+    private final LeadershipCheck leadershipCheck = new LeadershipCheck(this);
     private final PartitionReplication replication;
     private final PartitionWrites writes;
     private final PartitionRetention retention;
@@ -107,6 +108,10 @@ public final class Partition {
 
     public PartitionFollower follower() {
         return follower;
+    }
+
+    public LeadershipCheck leadershipCheck() {
+        return leadershipCheck;
     }
 
     /** Makes this a replica in a cluster. Call before other threads see the partition. */
@@ -432,6 +437,7 @@ public final class Partition {
         writes.endEpoch(error);
         follower.endEpoch();
         replication.endEpoch(error);
+        leadershipCheck.failAll(error);
     }
 
     /** Takes the partition offline after its log directory failed. Closes the log without writing to the disk. */

@@ -136,6 +136,7 @@ final class PartitionReplication {
     void onImage() {
         isr.onImage();
         onHeld();
+        partition.leadershipCheck().release();
         if (isUnderMinIsr()) {
             pendingAcks.failAll(
                     new NotEnoughReplicasAfterAppendException("The ISR has shrunk below min.insync.replicas."));
@@ -149,6 +150,7 @@ final class PartitionReplication {
         if (leading != null && cluster != null) {
             isr.review(leading.log().logEndOffset(), cluster.lagMsMax());
             advanceHighWatermark(leading);
+            partition.leadershipCheck().release();
             if (isCutOff()) {
                 pendingAcks.failAll(cutOffError());
             }

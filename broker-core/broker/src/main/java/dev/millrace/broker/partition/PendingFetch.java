@@ -69,6 +69,10 @@ public final class PendingFetch {
     private void register(Watch watch) {
         if (!done) {
             watch.partition().replication().pendingFetches().add(this, watch);
+            if (watch.partition().leadershipCheck().hasQuestions()) {
+                // The question may have come after the read.
+                onChange();
+            }
         }
     }
 

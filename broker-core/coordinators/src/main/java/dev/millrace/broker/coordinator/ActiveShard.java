@@ -1,9 +1,11 @@
 package dev.millrace.broker.coordinator;
 
 import dev.millrace.broker.statemachine.Answer;
+import dev.millrace.broker.statemachine.Deadline;
 import dev.millrace.broker.statemachine.Decision;
 import dev.millrace.broker.statemachine.Effect;
 import dev.millrace.broker.statemachine.EventCodec;
+import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.statemachine.Shard;
 import dev.millrace.broker.statemachine.ShardRecord;
@@ -36,34 +38,44 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
     private static final Logger log = LoggerFactory.getLogger(ActiveShard.class);
 
     /** Answers and effects that wait for the high watermark to reach {@code endOffset}. */
-    private record Uncommitted(long endOffset, List<Answer<?>> answers, List<Effect> effects) {}
+    private record Uncommitted(long endOffset, long deadlineMs, List<Answer<?>> answers, List<Effect> effects) {}
 
     private final ShardPartition partition;
     private final Shard<C, E> shard;
     private final EventCodec<E> codec;
     private final EffectHandler<C> effectHandler;
     private final Consumer<Throwable> onBroken;
+    private final long timeoutMs;
     private final ShardTimers timers;
     private final ArrayDeque<Uncommitted> uncommitted = new ArrayDeque<>();
+
+    /** The effects of decisions whose answers have timed out. Their events may still be committed. */
+    private final ArrayDeque<Uncommitted> overdue = new ArrayDeque<>();
 
     /** Commands from {@link TimerChange.AtOnce}, to be decided next. Empty between two turns of the loop. */
     private final ArrayDeque<TimerChange.AtOnce> nextCommands = new ArrayDeque<>();
 
+    private Loop.@Nullable Timer expiry;
     private boolean deciding;
     private boolean stopped;
 
-    /** @param onBroken called when the shard may differ from its log and has to be loaded again */
+    /**
+     * @param onBroken called when the shard may differ from its log and has to be loaded again
+     * @param timeoutMs how long an answer may wait for the high watermark
+     */
     ActiveShard(
             ShardPartition partition,
             Shard<C, E> shard,
             EventCodec<E> codec,
             EffectHandler<C> effectHandler,
-            Consumer<Throwable> onBroken) {
+            Consumer<Throwable> onBroken,
+            long timeoutMs) {
         this.partition = partition;
         this.shard = shard;
         this.codec = codec;
         this.effectHandler = effectHandler;
         this.onBroken = onBroken;
+        this.timeoutMs = timeoutMs;
         this.timers = new ShardTimers(partition.loop(), this::onTimer);
     }
 
@@ -75,6 +87,10 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
         stopped = true;
         timers.cancelAll();
         uncommitted.clear();
+        overdue.clear();
+        if (expiry != null) {
+            expiry.cancel();
+        }
         nextCommands.clear();
     }
 
@@ -170,7 +186,9 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
             }
         }
         if (!decision.answers().isEmpty() || !decision.effects().isEmpty()) {
-            uncommitted.add(new Uncommitted(endOffset, decision.answers(), decision.effects()));
+            long deadlineMs =
+                    Deadline.after(partition.loop().nowMs(), timeoutMs).atMs();
+            uncommitted.add(new Uncommitted(endOffset, deadlineMs, decision.answers(), decision.effects()));
         }
     }
 
@@ -208,10 +226,36 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
 
     private void release() {
         long highWatermark = partition.highWatermark();
-        for (Uncommitted next = uncommitted.peek();
+        release(overdue, highWatermark);
+        release(uncommitted, highWatermark);
+        maybeScheduleExpiry();
+    }
+
+    private void maybeScheduleExpiry() {
+        if (expiry == null && !uncommitted.isEmpty()) {
+            expiry = partition.loop().schedule(uncommitted.element().deadlineMs(), this::expire);
+        }
+    }
+
+    /** Fails the answers that have waited too long, for example while the ISR is below its minimum. */
+    private void expire() {
+        expiry = null;
+        long nowMs = partition.loop().nowMs();
+        while (!uncommitted.isEmpty() && uncommitted.element().deadlineMs() <= nowMs) {
+            Uncommitted late = uncommitted.remove();
+            if (!late.effects().isEmpty()) {
+                overdue.add(new Uncommitted(late.endOffset(), late.deadlineMs(), List.of(), late.effects()));
+            }
+            late.answers().forEach(answer -> answer.callback().fail(CoordinatorErrors.notAvailable()));
+        }
+        maybeScheduleExpiry();
+    }
+
+    private void release(ArrayDeque<Uncommitted> waiting, long highWatermark) {
+        for (Uncommitted next = waiting.peek();
                 next != null && next.endOffset() <= highWatermark;
-                next = uncommitted.peek()) {
-            uncommitted.remove();
+                next = waiting.peek()) {
+            waiting.remove();
             next.answers().forEach(ActiveShard::release);
             next.effects().forEach(effect -> effectHandler.perform(effect, this));
         }

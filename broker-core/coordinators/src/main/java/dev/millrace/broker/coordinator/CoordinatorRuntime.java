@@ -21,6 +21,8 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class CoordinatorRuntime<C, E> {
 
+    private static final long TIMEOUT_MS_DEFAULT = 5_000;
+
     private final String topic;
     private final IntSupplier partitionCount;
     private final ShardFactory<C, E> factory;
@@ -28,6 +30,7 @@ public final class CoordinatorRuntime<C, E> {
     private final EffectHandler<C> effectHandler;
     private final Executor diskPool;
     private final Map<Integer, ShardLifecycle<C, E>> shards = new ConcurrentHashMap<>();
+    private long timeoutMs = TIMEOUT_MS_DEFAULT;
 
     /**
      * @param partitionCount of the topic; the configured number until the topic exists
@@ -46,6 +49,11 @@ public final class CoordinatorRuntime<C, E> {
         this.codec = codec;
         this.effectHandler = effectHandler;
         this.diskPool = diskPool;
+    }
+
+    /** Sets how long an answer may wait for the replicas. Call before the first election. */
+    public void limitWaits(long newTimeoutMs) {
+        timeoutMs = newTimeoutMs;
     }
 
     public String topic() {
@@ -84,6 +92,19 @@ public final class CoordinatorRuntime<C, E> {
     }
 
     /**
+     * As {@link #submit(String, ResponseCallback, Function)}, for a command that writes nothing but must see all
+     * earlier writes. It waits until the replicas confirm that this broker has not been deposed.
+     */
+    public <R> void submitAsLeader(String key, ResponseCallback<R> callback, Function<ResponseCallback<R>, C> command) {
+        ShardLifecycle<C, E> shard = shards.get(partitionFor(key));
+        if (shard == null) {
+            callback.fail(CoordinatorErrors.notCoordinator());
+        } else {
+            shard.submitAsLeader(callback, command);
+        }
+    }
+
+    /**
      * Sends a command to every shard of this broker, and answers with the list of their answers in the order of
      * partitions. Leaves out a shard that moves away meanwhile. Any other error fails the whole request, for example a
      * shard that is loading.
@@ -113,7 +134,8 @@ public final class CoordinatorRuntime<C, E> {
     /** Loads the shard of a partition that this broker leads from this epoch on. A new epoch loads it again. */
     public void onElected(ShardPartition partition) {
         onResigned(partition.partition());
-        ShardLifecycle<C, E> shard = new ShardLifecycle<>(partition, factory, codec, effectHandler, diskPool);
+        ShardLifecycle<C, E> shard =
+                new ShardLifecycle<>(partition, factory, codec, effectHandler, diskPool, timeoutMs);
         shards.put(partition.partition(), shard);
         shard.load();
     }

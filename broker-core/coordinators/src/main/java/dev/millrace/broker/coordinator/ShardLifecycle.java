@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads and runs a shard for one leader epoch. Loads it again when its state may differ from the log, and fails its
- * pending callbacks when it stops. Loop only, except {@link #submit} and {@link #tell}.
+ * pending callbacks when it stops. Loop only, except where a method says otherwise.
  *
  * <pre>
  *   Loading ──replayed──▶ Running
@@ -47,6 +47,7 @@ final class ShardLifecycle<C, E> {
     private final EventCodec<E> codec;
     private final EffectHandler<C> effectHandler;
     private final Executor diskPool;
+    private final long timeoutMs;
     private final PendingCallbacks callbacks = new PendingCallbacks();
     private Phase<C, E> phase = new Phase.Stopped<>();
 
@@ -55,12 +56,14 @@ final class ShardLifecycle<C, E> {
             ShardFactory<C, E> factory,
             EventCodec<E> codec,
             EffectHandler<C> effectHandler,
-            Executor diskPool) {
+            Executor diskPool,
+            long timeoutMs) {
         this.partition = partition;
         this.factory = factory;
         this.codec = codec;
         this.effectHandler = effectHandler;
         this.diskPool = diskPool;
+        this.timeoutMs = timeoutMs;
     }
 
     int partition() {
@@ -77,6 +80,13 @@ final class ShardLifecycle<C, E> {
                 callback.fail(refusal());
             }
         });
+    }
+
+    /** Any thread. */
+    <R> void submitAsLeader(ResponseCallback<R> callback, Function<ResponseCallback<R>, C> command) {
+        ResponseCallback<Boolean> confirmed = ResponseCallback.of(
+                leads -> submit(callback, command), error -> callback.fail(CoordinatorErrors.ofAppend(error)));
+        loop().execute(() -> partition.confirmLeadership(timeoutMs, confirmed));
     }
 
     /** Any thread. */
@@ -175,7 +185,8 @@ final class ShardLifecycle<C, E> {
     }
 
     private void run(Shard<C, E> shard) {
-        ActiveShard<C, E> running = new ActiveShard<>(partition, shard, codec, effectHandler, this::onBroken);
+        ActiveShard<C, E> running =
+                new ActiveShard<>(partition, shard, codec, effectHandler, this::onBroken, timeoutMs);
         phase = new Phase.Running<>(running);
         running.start();
     }

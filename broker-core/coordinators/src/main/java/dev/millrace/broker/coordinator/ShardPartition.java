@@ -2,6 +2,7 @@ package dev.millrace.broker.coordinator;
 
 import dev.millrace.broker.log.ReplayedBatch;
 import dev.millrace.broker.statemachine.Loop;
+import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.statemachine.ShardRecord;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +37,9 @@ public interface ShardPartition {
 
     /** Loop only. */
     long highWatermark();
+
+    /** Answers once no other broker can have led the partition at the time of the call. Loop only. */
+    void confirmLeadership(long timeoutMs, ResponseCallback<Boolean> callback);
 
     /** Reads the log from its start to at least the end offset at the time of the call. Any thread. */
     void replay(Consumer<ReplayedBatch> consumer) throws IOException;

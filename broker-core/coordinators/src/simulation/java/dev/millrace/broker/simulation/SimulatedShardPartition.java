@@ -3,6 +3,7 @@ package dev.millrace.broker.simulation;
 import dev.millrace.broker.coordinator.ShardPartition;
 import dev.millrace.broker.log.ReplayedBatch;
 import dev.millrace.broker.statemachine.Loop;
+import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.statemachine.ShardRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -116,6 +117,11 @@ public final class SimulatedShardPartition implements ShardPartition {
     @Override
     public long highWatermark() {
         return highWatermark;
+    }
+
+    @Override
+    public void confirmLeadership(long timeoutMs, ResponseCallback<Boolean> callback) {
+        callback.answer(true);
     }
 
     @Override

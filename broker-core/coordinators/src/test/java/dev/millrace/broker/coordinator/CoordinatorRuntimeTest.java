@@ -81,6 +81,27 @@ class CoordinatorRuntimeTest {
         assertThat(host.partitionFor("polygenelubricants")).isZero();
     }
 
+    @Test
+    void fails_answers_that_wait_too_long_for_the_replicas_and_keeps_their_effects() {
+        host.limitWaits(2_000);
+        host.onElected(partition);
+        partition.holdHighWatermark();
+        RecordedCallback<Long> first = add(1);
+        loop.advance(1_000);
+        RecordedCallback<Long> second = submit(callback -> new CounterShard.Cause(callback, "marker"));
+        loop.advance(1_000);
+        RecordedCallback<Long> inTime = submit(CounterShard.Read::new);
+        loop.advance(1_000);
+
+        assertThat(List.of(first.error(), second.error())).containsOnly(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(caused).isEmpty();
+
+        commit();
+
+        assertThat(inTime.answer()).isEqualTo(2);
+        assertThat(caused).containsExactly("marker");
+    }
+
     @Nested
     class without_leadership {
 

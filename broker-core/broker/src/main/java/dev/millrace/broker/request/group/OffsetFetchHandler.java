@@ -62,7 +62,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
         if (group.topics() == null) {
             ResponseCallback<OffsetFetchResponseGroup> identified =
                     new MappedCallback<>(callback, answer -> useTopicIds ? identified(answer) : answer);
-            groups.host().submit(group.groupId(), identified, open -> new FetchOffsets(group, requireStable, open));
+            submit(group, requireStable, identified);
             return;
         }
         List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
@@ -71,7 +71,13 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
             answer.topics().addAll(unknown);
             return answer;
         });
-        groups.host().submit(known.groupId(), whole, open -> new FetchOffsets(known, requireStable, open));
+        submit(known, requireStable, whole);
+    }
+
+    /** A deposed coordinator would answer with old offsets, and the consumer would repeat records. */
+    private void submit(
+            OffsetFetchRequestGroup group, boolean requireStable, ResponseCallback<OffsetFetchResponseGroup> callback) {
+        groups.host().submitAsLeader(group.groupId(), callback, open -> new FetchOffsets(group, requireStable, open));
     }
 
     /**

@@ -222,8 +222,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                 }
                 found.add(records);
                 reader.watch(partition, wanted, records, watches);
-                urgent |= redirects
-                        || (request.body().isFromFollower() && wanted.highWatermark() < records.highWatermark());
+                urgent |= redirects || reader.isUrgent(partition, wanted, records);
                 bytes += records.sizeInBytes();
                 // partitionResponse sets empty records, which clients handle better than null.
                 PartitionData data = FetchResponse.partitionResponse(wanted.partition(), Errors.NONE)

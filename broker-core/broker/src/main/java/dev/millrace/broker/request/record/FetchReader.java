@@ -21,6 +21,11 @@ sealed interface FetchReader permits ConsumerReader, FollowerReader {
         return NO_REPLICA;
     }
 
+    /** Returns whether the reader needs an answer at once, also without records. */
+    default boolean isUrgent(Partition partition, FetchPartition wanted, FetchedRecords found) {
+        return false;
+    }
+
     /** All partitions have been read once more. */
     default void onAttempt(boolean answered) {}
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class FollowerReader implements FetchReader {
     private final BrokerContext context;
     private final int replica;
     private final long brokerEpoch;
+
+    /** Whether the follower has given up its session, as it does after a request without a response. */
+    private final boolean restarts;
 
     /** Null after the first attempt: later ones show no further progress. */
     private @Nullable Map<Loop, List<Runnable>> progress = new LinkedHashMap<>();
@@ -30,6 +34,8 @@ final class FollowerReader implements FetchReader {
         this.context = context;
         this.replica = FetchRequest.replicaId(request.data());
         this.brokerEpoch = request.replicaEpoch();
+        FetchMetadata session = request.metadata();
+        this.restarts = session.isFull() && session.sessionId() != FetchMetadata.INVALID_SESSION_ID;
     }
 
     @Override
@@ -47,9 +53,22 @@ final class FollowerReader implements FetchReader {
         throttledBytes += throttled ? found.sizeInBytes() : 0;
         if (progress != null && found.diverging() == null) {
             progress.computeIfAbsent(partition.loop(), loop -> new ArrayList<>())
-                    .add(() -> partition.onFollowerFetch(fetch));
+                    .add(() -> report(partition, fetch));
         }
         return found;
+    }
+
+    private void report(Partition partition, FollowerFetch fetch) {
+        partition.onFollowerFetch(fetch);
+        if (!restarts) {
+            partition.leadershipCheck().onFetch(fetch);
+        }
+    }
+
+    @Override
+    public boolean isUrgent(Partition partition, FetchPartition wanted, FetchedRecords found) {
+        return wanted.highWatermark() < found.highWatermark()
+                || partition.leadershipCheck().awaits(replica);
     }
 
     @Override
