@@ -3,6 +3,7 @@ package dev.millrace.broker;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.membership.BrokerLifecycle;
 import dev.millrace.broker.membership.CleanShutdownMarker;
+import dev.millrace.broker.partition.Incarnations;
 import dev.millrace.broker.peer.BrokerChannel;
 import dev.millrace.broker.peer.BrokerSession;
 import dev.millrace.broker.peer.ControllerChannel;
@@ -48,7 +49,8 @@ final class ClusterBroker {
                 controller,
                 session,
                 services.partitions);
-        services.partitions.join(replication);
+        services.partitions.join(
+                replication, new Incarnations(node.membership.identity().incarnation(), node.images::wasRegistered));
         metadata.subscribe(replication);
         lifecycle = new BrokerLifecycle(node.membership, session, services.partitions);
     }

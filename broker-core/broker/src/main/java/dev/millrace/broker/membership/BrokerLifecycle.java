@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * registering ─▶ fenced, opening its logs ─▶ active ─▶ handing over its partitions ─▶ stopped
+ *      ▲──── another registration with its id ───┘
  * </pre>
  */
 public final class BrokerLifecycle {
@@ -86,6 +87,8 @@ public final class BrokerLifecycle {
             fail("the controller refuses this broker with " + error + ". See the controller's log for the cause");
         } else if (error != Errors.DUPLICATE_BROKER_REGISTRATION) {
             retryRegistration(error.message(), previousEpoch);
+        } else if (serving) {
+            fail("another process has taken its id. Restart this broker with a node.id of its own");
         } else if (duplicateDeadline != null && duplicateDeadline.hasPassed(loop.nowMs())) {
             fail("another running broker has this id. Give each node its own node.id");
         } else {
@@ -114,11 +117,15 @@ public final class BrokerLifecycle {
         ClusterImage image = context.image().get();
         BrokerImage own = image.broker(context.nodeId());
         boolean registered = own != null && own.epoch() == session.epoch();
-        // A late registration of the previous process can replace this one before its first heartbeat.
-        boolean replaced = own != null && own.epoch() > session.epoch();
-        if (replaced || (!registered && serving)) {
-            fail(
-                    "this broker was unregistered, or another process has taken its id. Restart it with a node.id of its own");
+        if (own != null && own.epoch() > session.epoch()) {
+            // A late request of a dead process has no session. The controller refuses this one if the other process
+            // lives.
+            LOG.warn("another process has registered with this broker's id, registering again node.id={}", own.id());
+            register(BrokerSession.NO_EPOCH);
+            return;
+        }
+        if (own == null && serving) {
+            fail("this broker was unregistered. Restart it to register it again");
             return;
         }
         if (registered && image.liveBroker(context.nodeId()) != null) {

@@ -8,17 +8,20 @@ import dev.millrace.broker.metadata.image.ImageSubscribers;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.statemachine.Loop;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the quorum's images to a broker's subscribers, starting with the first that has this process's registration. Earlier images may still
- * list the broker as a leader or in an ISR, although its restart has lost records. Metadata loop only, unless a method says otherwise.
+ * Passes the quorum's images to a broker's subscribers, but only those with this process's registration. In others, the broker's roles
+ * are those of another process, which may have had more records. Metadata loop only, unless a method says otherwise.
  */
 public final class ImagePublisher {
     private static final long APPLY_WAIT_MS_MAX = 2_000;
@@ -35,8 +38,9 @@ public final class ImagePublisher {
     private final NavigableSet<Long> applying = new TreeSet<>();
 
     private final List<Waiter> waiters = new ArrayList<>();
+    private final Set<Uuid> otherIncarnations = new HashSet<>();
     private volatile ClusterImage image;
-    private boolean publishing;
+    private @Nullable ClusterImage published;
     private boolean stopped;
 
     public ImagePublisher(Loop loop, String clusterId, int nodeId, Uuid incarnation) {
@@ -60,25 +64,40 @@ public final class ImagePublisher {
         return firstApplied;
     }
 
+    /** Returns whether an image has shown another process of this broker. */
+    public boolean wasRegistered(Uuid other) {
+        return otherIncarnations.contains(other);
+    }
+
     public void onChange(ImageChange change) {
         image = change.after();
         BrokerImage own = image.broker(nodeId);
-        if (own == null || !own.incarnation().equals(incarnation)) {
-            // Roles in later images are those of the process that has replaced this one.
-            stopped |= publishing;
-        } else if (!stopped) {
-            publish(publishing ? change : whole(), !publishing);
+        if (own == null || image.version() < change.before().version()) {
+            // The earlier images may belong to metadata that the controllers have lost.
+            otherIncarnations.clear();
+        }
+        if (own == null || stopped) {
+            return;
+        }
+        if (!own.incarnation().equals(incarnation)) {
+            otherIncarnations.add(own.incarnation());
+        } else if (published == null) {
+            publish(since(ClusterImage.empty(image.clusterId())), true);
+        } else {
+            publish(published.version() == change.before().version() ? change : since(published), false);
         }
     }
 
-    private ImageChange whole() {
-        Set<Uuid> topics = image.topics().stream().map(TopicImage::id).collect(Collectors.toSet());
-        return new ImageChange(ClusterImage.empty(image.clusterId()), image, topics, true, true);
+    private ImageChange since(ClusterImage before) {
+        Set<Uuid> topics = Stream.concat(before.topics().stream(), image.topics().stream())
+                .map(TopicImage::id)
+                .collect(Collectors.toSet());
+        return new ImageChange(before, image, topics, true, true);
     }
 
     private void publish(ImageChange change, boolean first) {
         long versionBefore = change.before().version();
-        publishing = true;
+        published = change.after();
         applying.add(versionBefore);
         subscribers.onImage(
                 change,

@@ -45,6 +45,16 @@ final class DirectoryNames {
                 && name.chars().skip(dash + 1L).allMatch(c -> c >= '0' && c <= '9');
     }
 
+    /** Returns the topic of a partition's directory. */
+    static String topic(String directory) {
+        return directory.substring(0, directory.lastIndexOf('-'));
+    }
+
+    /** Returns the number of a partition's directory. */
+    static int partition(String directory) {
+        return Integer.parseInt(directory.substring(directory.lastIndexOf('-') + 1));
+    }
+
     /** The number distinguishes the name from leftovers of earlier moves. */
     static String future(String directory, long nowMs, long number) {
         return directory + String.format(Locale.ROOT, ".%016x%016x", nowMs, number) + FUTURE_SUFFIX;

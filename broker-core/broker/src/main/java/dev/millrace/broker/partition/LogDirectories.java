@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -34,6 +35,10 @@ final class LogDirectories {
     private final List<Disk> disks;
     private final Map<String, Integer> locations = new HashMap<>();
     private final List<Place> duplicates = new ArrayList<>();
+
+    /** Directories whose name is also on another disk, for another topic. The first image decides between them. */
+    private final List<Place> namesakes = new ArrayList<>();
+
     private final Map<String, Place> futureReplicas = new HashMap<>();
     private final Map<String, Integer> preferred = new LinkedHashMap<>();
 
@@ -57,6 +62,12 @@ final class LogDirectories {
         /** Returns the path as the operator knows it. */
         String description() {
             return disk.describe(directory);
+        }
+
+        /** Returns null if the directory's file with the id is missing or damaged. */
+        @Nullable
+        Uuid topicId() throws IOException {
+            return new PartitionMetadataFile(disk, directory).read();
         }
     }
 
@@ -149,7 +160,7 @@ final class LogDirectories {
      * Recovers interrupted moves, once every disk has been scanned. Returns obsolete directories, for removal.
      *
      * @param onFailure receives a disk that fails during recovery
-     * @throws KafkaException when a partition is on two disks and no marker tells which one is obsolete
+     * @throws KafkaException when a partition is on two disks with one topic id, and no marker tells which one is obsolete
      */
     synchronized List<Place> recoverMoves(BiConsumer<Disk, IOException> onFailure) {
         List<Place> deleted = new ArrayList<>();
@@ -161,6 +172,8 @@ final class LogDirectories {
                 replace(other, duplicate, deleted, onFailure);
             } else if (moveRecovery.isReplaced(duplicate)) {
                 replace(duplicate, other, deleted, onFailure);
+            } else if (isOfAnotherTopic(duplicate, onFailure)) {
+                namesakes.add(duplicate);
             } else {
                 throw new KafkaException("The partition " + duplicate.directory() + " is in two of log.dirs: "
                         + other.description() + " and " + duplicate.description() + ". Move one of them away.");
@@ -172,6 +185,48 @@ final class LogDirectories {
         possiblyMoved.addAll(moveRecovery.deleteMarkers(current, allOnline(), onFailure));
         futureReplicas.putAll(moveRecovery.recover(current, allOnline(), deleted, onFailure));
         return deleted;
+    }
+
+    /** Returns whether the topic id of a directory differs from those of all others with its name. */
+    private boolean isOfAnotherTopic(Place duplicate, BiConsumer<Disk, IOException> onFailure) {
+        List<Place> places = new ArrayList<>(all());
+        places.removeIf(place -> !place.directory().equals(duplicate.directory()));
+        places.add(duplicate);
+        Set<@Nullable Uuid> ids = new HashSet<>();
+        places.forEach(place -> attempt(place.disk(), onFailure, () -> ids.add(place.topicId())));
+        return ids.size() == places.size() && !ids.contains(null);
+    }
+
+    /** Returns the directories of all partitions. */
+    synchronized List<Place> all() {
+        List<Place> all = new ArrayList<>(namesakes);
+        locations.forEach((name, disk) -> all.add(new Place(disks.get(disk), name)));
+        return all;
+    }
+
+    /** Returns the directories whose name is on several disks. */
+    synchronized List<Place> namesakes() {
+        return all().stream().filter(place -> namesakeOf(place).isPresent()).toList();
+    }
+
+    private Optional<Place> namesakeOf(Place place) {
+        return namesakes.stream()
+                .filter(namesake -> namesake.directory().equals(place.directory()))
+                .findFirst();
+    }
+
+    /** Removes a directory that no partition may use. Returns it, with its future replica. */
+    synchronized List<Place> forget(Place place) {
+        if (!namesakes.remove(place)) {
+            locations.remove(place.directory());
+            counts[disks.indexOf(place.disk())]--;
+            namesakeOf(place).ifPresent(successor -> {
+                namesakes.remove(successor);
+                put(successor);
+            });
+        }
+        Place future = futureReplicas.remove(place.directory());
+        return future == null ? List.of(place) : List.of(place, future);
     }
 
     private void replace(Place older, Place newer, List<Place> deleted, BiConsumer<Disk, IOException> onFailure) {
@@ -228,7 +283,7 @@ final class LogDirectories {
         if (there) {
             Uuid owner = file.read();
             if (owner != null && !owner.equals(id.topicId())) {
-                renameStray(place.disk(), place.directory(), owner);
+                renameStray(place, owner);
                 there = false;
             }
         }
@@ -267,22 +322,32 @@ final class LogDirectories {
         return online().size() == disks.size();
     }
 
-    private static void renameStray(Disk disk, String directory, Uuid owner) throws IOException {
-        String stray = DirectoryNames.stray(directory, owner);
+    /** Renames a directory, so that no partition uses it and no start deletes it. */
+    static void renameStray(Place place, Uuid owner) throws IOException {
+        Disk disk = place.disk();
+        String stray = DirectoryNames.stray(partitionOf(place), owner);
+        for (int n = 1; disk.exists(stray); n++) {
+            stray = DirectoryNames.stray(partitionOf(place), new Uuid(owner.getMostSignificantBits(), n));
+        }
         LOG.warn(
-                "renamed the directory of an unknown topic directory={} to={}",
-                disk.describe(directory),
+                "renamed a directory that the metadata does not assign to this broker; delete it unless you need its"
+                        + " records directory={} to={}",
+                place.description(),
                 disk.describe(stray));
-        disk.rename(directory, stray);
+        disk.rename(place.directory(), stray);
         disk.syncDirectory("");
+    }
+
+    /** Returns the name of the partition's own directory, also for a future replica. */
+    private static String partitionOf(Place place) {
+        return DirectoryNames.isFuture(place.directory()) ? DirectoryNames.owner(place.directory()) : place.directory();
     }
 
     /** Returns the paths of the directories that belong to no known partition. */
     synchronized List<String> strays(BiPredicate<String, Integer> isKnown) {
         List<String> strays = new ArrayList<>();
         locations.forEach((name, disk) -> {
-            int dash = name.lastIndexOf('-');
-            if (!isKnown.test(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)))) {
+            if (!isKnown.test(DirectoryNames.topic(name), DirectoryNames.partition(name))) {
                 strays.add(disks.get(disk).describe(name));
             }
         });
@@ -348,10 +413,8 @@ final class LogDirectories {
     }
 
     /** Renames a directory so that the next start deletes it in any case. */
-    private static Place retire(Place place) throws IOException {
-        String name = DirectoryNames.isFuture(place.directory())
-                ? DirectoryNames.owner(place.directory())
-                : place.directory();
+    static Place retire(Place place) throws IOException {
+        String name = partitionOf(place);
         int n = 0;
         while (place.disk().exists(DirectoryNames.deleted(name, n))) {
             n++;

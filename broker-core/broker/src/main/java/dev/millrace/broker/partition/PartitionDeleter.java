@@ -27,6 +27,9 @@ final class PartitionDeleter {
     /** Running deletions, by directory name. */
     private final Map<String, CompletableFuture<Void>> deletions = new ConcurrentHashMap<>();
 
+    /** Completes when the strays from before the start are out of the way. */
+    private final CompletableFuture<Void> straysRemoved = new CompletableFuture<>();
+
     PartitionDeleter(LogDirectories directories, Executor diskPool, LogDirMoves moves, PartitionOpener opener) {
         this.directories = directories;
         this.diskPool = diskPool;
@@ -96,13 +99,30 @@ final class PartitionDeleter {
         }
     }
 
-    /** Runs a task once no deleted partition of the same name is in the way. */
+    /** Call once, for the first image. */
+    void remove(StrayDirectories strays) {
+        if (!strays.needsDisks()) {
+            straysRemoved.complete(null);
+            return;
+        }
+        diskPool.execute(() -> {
+            strays.remove(this::discard);
+            straysRemoved.complete(null);
+        });
+    }
+
+    /** Runs a task once the strays from before the start are out of the way. */
+    void afterStrays(Runnable task) {
+        straysRemoved.thenRun(task);
+    }
+
+    /** Runs a task once no stray or deleted partition of the same name is in the way. */
     void afterDeletion(TopicIdPartition id, Runnable task) {
         CompletableFuture<Void> deletion = deletions.get(DirectoryNames.of(id));
         if (deletion == null) {
-            task.run();
+            afterStrays(task);
         } else {
-            deletion.thenRun(task);
+            deletion.thenRun(() -> afterStrays(task));
         }
     }
 

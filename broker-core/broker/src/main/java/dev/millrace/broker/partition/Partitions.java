@@ -56,6 +56,7 @@ public final class Partitions implements ImageSubscriber {
     private final PartitionDeleter deleter;
     private final ReplicationThrottle leaderThrottle = new ReplicationThrottle();
     private @Nullable ReplicaCluster cluster;
+    private StrayDirectories strays;
     private volatile boolean closeFailed;
     private boolean first = true;
     private volatile boolean closing;
@@ -75,11 +76,13 @@ public final class Partitions implements ImageSubscriber {
         this.moves = new LogDirMoves(directories, new MoveScheduler(movesMax), cleaner, diskPool, this::failLogDir);
         this.opener = new PartitionOpener(directories, diskPool, this::all, moves);
         this.deleter = new PartitionDeleter(directories, diskPool, moves, opener);
+        this.strays = new StrayDirectories(directories, settings.nodeId(), null, opener::failDirectory);
     }
 
     /** Makes the partitions replicas in a cluster. Call before {@link #start}. */
-    public void join(ReplicaCluster newCluster) {
+    public void join(ReplicaCluster newCluster, Incarnations incarnations) {
         cluster = newCluster;
+        strays = new StrayDirectories(directories, settings.nodeId(), incarnations, opener::failDirectory);
     }
 
     /** Limits the bytes that leaders send to throttled followers. */
@@ -118,6 +121,7 @@ public final class Partitions implements ImageSubscriber {
             }
         }
         directories.recoverMoves(opener::failDirectory).forEach(deleter::discard);
+        strays.read();
         for (Loop loop : loops) {
             repeat(loop, settings.retentionCheckIntervalMs(), partition -> partition
                     .retention()
@@ -234,6 +238,12 @@ public final class Partitions implements ImageSubscriber {
         Countdown countdown = new Countdown(ready);
         ClusterImage after = change.after();
         directories.cordon(settings.cordonedLogDirs().of(after, settings.nodeId()));
+        if (first) {
+            strays.select(after);
+            deleter.remove(strays);
+            countdown.acquire();
+            deleter.afterStrays(countdown::release);
+        }
         if (first && cluster == null) {
             warnOfMissingPartitions(after);
         }
@@ -262,15 +272,15 @@ public final class Partitions implements ImageSubscriber {
     }
 
     /**
-     * Warns about directories without a known topic. They are not deleted, because the metadata may have been lost instead.
+     * Warns about a standalone node's directories without a known topic. They stay, because the metadata may have been lost instead.
      */
     private void warnOfStrays(ClusterImage image) {
-        List<String> strays = directories.strays((name, partition) -> {
+        List<String> unknown = directories.strays((name, partition) -> {
             TopicImage topic = image.topic(name);
             return topic != null && find(topic.id(), partition) != null;
         });
-        if (!strays.isEmpty()) {
-            LOG.warn("found directories of unknown topics; delete or move them directories={}", strays);
+        if (!unknown.isEmpty()) {
+            LOG.warn("found directories of unknown topics; delete or move them directories={}", unknown);
         }
     }
 

@@ -45,6 +45,9 @@ abstract class PartitionsTestBase {
     ManualMetadataLog log;
     Partitions partitions;
 
+    /** Makes the next start one in a cluster. */
+    Incarnations incarnations;
+
     /** Starts a broker on the contents of the disks and the given metadata log. */
     void start(MetadataEntry... entries) throws IOException {
         log = new ManualMetadataLog().given(entries);
@@ -72,6 +75,9 @@ abstract class PartitionsTestBase {
             notifications.add("ready");
             ready.run();
         }));
+        if (incarnations != null) {
+            partitions.join(new RecordingCluster(), incarnations);
+        }
         partitions.start();
         metadata.start(() -> {});
         settle();

@@ -4,10 +4,12 @@ import dev.millrace.broker.config.QuorumSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.statemachine.Loop;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
@@ -16,6 +18,7 @@ import org.apache.kafka.image.loader.MetadataBatchLoader;
 import org.apache.kafka.image.writer.ImageWriterOptions;
 import org.apache.kafka.image.writer.RaftSnapshotWriter;
 import org.apache.kafka.metadata.SupportedConfigChecker;
+import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
@@ -129,10 +132,19 @@ public final class ImageLoader {
     private final class Commits implements RaftClient.Listener<ApiMessageAndVersion> {
         @Override
         public void handleCommit(org.apache.kafka.raft.BatchReader<ApiMessageAndVersion> reader) {
-            load(reader::close, () -> {
-                reader.forEachRemaining(batch -> batches.loadBatch(batch, LeaderAndEpoch.UNKNOWN));
-                batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
-            });
+            load(reader::close, () -> loadBatches(reader));
+        }
+
+        /** Publishes an image before each registration, which replaces an earlier one: a broker looks for its predecessors. */
+        private void loadBatches(Iterator<Batch<ApiMessageAndVersion>> reader) {
+            for (boolean first = true; reader.hasNext(); first = false) {
+                Batch<ApiMessageAndVersion> batch = reader.next();
+                if (!first && batch.records().stream().anyMatch(one -> one.message() instanceof RegisterBrokerRecord)) {
+                    batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
+                }
+                batches.loadBatch(batch, LeaderAndEpoch.UNKNOWN);
+            }
+            batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
         }
 
         @Override
