@@ -50,24 +50,12 @@ public final class NodeAssembly {
                 machine.disk(),
                 List.of(machine.disk()),
                 Uuid::randomUuid,
-                this::onFailure);
+                message -> process.fail(message, null));
         this.entry = new QuorumEntry(config, environment, network);
         this.brokerEndpoint = endpoint("PLAINTEXT", Route.BROKER_PORT);
         this.controllerEndpoints =
                 entry.settings.controller() ? List.of(endpoint("CONTROLLER", Route.CONTROLLER_PORT)) : List.of();
         this.listener = machine.bind(brokerEndpoint);
-    }
-
-    /** A late registration of a dead process ends its successor, which a supervisor restarts. No other failure is expected. */
-    private void onFailure(String message) {
-        if (message.contains("another process has taken its id")) {
-            main.execute(() -> {
-                machine.kill();
-                machine.start();
-            });
-        } else {
-            process.fail(message, null);
-        }
     }
 
     private Endpoint endpoint(String name, int port) {

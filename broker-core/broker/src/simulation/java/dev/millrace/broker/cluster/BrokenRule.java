@@ -59,7 +59,10 @@ enum BrokenRule {
             "partition.PartitionFollower",
             "leaderStart >= log.logEndOffset()",
             "false"),
-    REPLACED_BROKER_WAITS(Scenario.LATE_REGISTRATION, "membership.BrokerLifecycle", "replaced ||", ""),
+    REPLACED_BROKER_WAITS(
+            Scenario.LATE_REGISTRATION, "membership.BrokerLifecycle", "own.epoch() > session.epoch()", "false"),
+    DEPOSED_COORDINATOR_ANSWERS(
+            Scenario.COORDINATOR_IS_CUT_OFF, "request.group.OffsetFetchHandler", ".submitAsLeader(", ".submit("),
     FOLLOWS_UNKNOWN_LEADER(
             Scenario.RESIGNATION_REACHES_NEW_DISK,
             "metadata.quorum.kraft.RaftNode",

@@ -13,12 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the simulation: it must find each broken rule. {@code -Drules} selects the rules by a regular expression. */
+/** Tests the simulation: it must find each broken rule. {@code -Dbroken} selects the rules by a regular expression. */
 class BrokenRulesTest {
     private static final int SEEDS_MAX = Integer.getInteger("seeds", 2_000);
 
     static Stream<BrokenRule> selectedRules() {
-        String pattern = System.getProperty("rules", BrokenRule.ACKNOWLEDGES_BEFORE_HIGH_WATERMARK.name());
+        String pattern = System.getProperty("broken", BrokenRule.ACKNOWLEDGES_BEFORE_HIGH_WATERMARK.name());
         return Stream.of(BrokenRule.values()).filter(rule -> rule.name().matches(pattern));
     }
 

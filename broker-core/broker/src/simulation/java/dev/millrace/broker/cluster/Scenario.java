@@ -6,7 +6,10 @@ import dev.millrace.broker.cluster.world.Machine;
 import dev.millrace.broker.cluster.world.Route;
 import dev.millrace.broker.cluster.world.Timeline;
 import dev.millrace.broker.cluster.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -148,6 +151,62 @@ enum Scenario {
             machine.start();
             world.time().runFor(500);
         }
+    },
+
+    /** The registration of a dead process arrives when its successor serves clients, but has lost its session. */
+    LATE_REGISTRATION_AFTER_START {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            Machine machine = world.machine(3);
+            machine.kill();
+            world.time().runFor(2_500);
+            world.links().hold(route -> route.key() == ApiKeys.BROKER_REGISTRATION, 8_000);
+            machine.start();
+            world.time().runFor(500);
+            machine.kill();
+            world.links().heal();
+            machine.start();
+            world.time().runFor(3_000);
+            world.links().drop(route -> route.from() == 3 && route.key() == ApiKeys.BROKER_HEARTBEAT, 5_000);
+            world.time().runFor(5_500);
+        }
+    },
+
+    /** A coordinator without uncommitted records loses the other nodes. Clients still ask it, and commit at its successor. */
+    COORDINATOR_IS_CUT_OFF {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            moveLeaders(world, load, Load.ALL, 1);
+            moveLeaders(world, load, List.of(Load.OFFSETS), 3);
+            world.time().runFor(500);
+            Set<ApiKeys> writes = Set.of(ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.WRITE_TXN_MARKERS);
+            world.links().drop(route -> route.to() == 3 && writes.contains(route.key()), UNTIL_HEALED_MS);
+            world.time().runFor(300);
+            world.links().drop(route -> route.crosses(3), UNTIL_HEALED_MS);
+            world.time().runFor(10_000);
+        }
+    },
+
+    /** A topic is deleted while a node is down. */
+    TOPIC_IS_DELETED_DURING_RESTART {
+        @Override
+        void run(World world, Load load) {
+            warmUp(world, load);
+            Machine machine = world.machine(3);
+            world.await("node 3 has the topic", () -> {
+                load.administrator().createTopic("drafts");
+                return hasDirectory(machine, "drafts");
+            });
+            machine.failPower();
+            world.await("the topic is deleted", () -> {
+                load.administrator().deleteTopic("drafts");
+                return world.latestImage().topic("drafts") == null;
+            });
+            machine.start();
+            world.await("node 3 has deleted the topic", () -> machine.isReady() && !hasDirectory(machine, "drafts"));
+        }
     };
 
     private static final long WARM_UP_MS = 300;
@@ -168,6 +227,15 @@ enum Scenario {
                     .allMatch(partition ->
                             world.latestImage().leaderOf(partition.topic(), partition.partition()) == leader);
         });
+    }
+
+    private static boolean hasDirectory(Machine machine, String topic) {
+        try {
+            return machine.disk().list("").stream()
+                    .anyMatch(entry -> entry.name().startsWith(topic));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void warmUp(World world, Load load) {

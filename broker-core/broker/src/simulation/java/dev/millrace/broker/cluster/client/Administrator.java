@@ -8,11 +8,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AlterPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
+import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.ElectLeadersRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 
@@ -35,21 +37,33 @@ public final class Administrator {
             return;
         }
         if (world.latestImage().brokers().size() >= Layout.REPLICAS) {
-            var topic = new CreateTopicsRequestData.CreatableTopic()
-                    .setName(Load.TOPIC)
-                    .setNumPartitions(Load.PARTITIONS.size())
-                    .setReplicationFactor((short) Layout.REPLICAS);
-            topic.configs()
-                    .add(new CreateTopicsRequestData.CreatableTopicConfig()
-                            .setName("segment.ms")
-                            .setValue(SEGMENT_MS));
-            var request = new CreateTopicsRequestData().setTimeoutMs(Caller.TIMEOUT_MS);
-            request.topics().add(topic);
-            send(caller.anyNode(), new CreateTopicsRequest.Builder(request));
+            createTopic(Load.TOPIC);
             findCoordinator(FindCoordinatorRequest.CoordinatorType.GROUP);
             findCoordinator(FindCoordinatorRequest.CoordinatorType.TRANSACTION);
         }
         caller.afterPause(() -> createTopics(then));
+    }
+
+    public void createTopic(String name) {
+        var topic = new CreateTopicsRequestData.CreatableTopic()
+                .setName(name)
+                .setNumPartitions(Load.PARTITIONS.size())
+                .setReplicationFactor((short) Layout.REPLICAS);
+        topic.configs()
+                .add(new CreateTopicsRequestData.CreatableTopicConfig()
+                        .setName("segment.ms")
+                        .setValue(SEGMENT_MS));
+        var request = new CreateTopicsRequestData().setTimeoutMs(Caller.TIMEOUT_MS);
+        request.topics().add(topic);
+        send(caller.anyNode(), new CreateTopicsRequest.Builder(request));
+    }
+
+    public void deleteTopic(String name) {
+        send(
+                caller.anyNode(),
+                new DeleteTopicsRequest.Builder(new DeleteTopicsRequestData()
+                        .setTimeoutMs(Caller.TIMEOUT_MS)
+                        .setTopicNames(List.of(name))));
     }
 
     private void findCoordinator(FindCoordinatorRequest.CoordinatorType type) {

@@ -63,8 +63,10 @@ final class OffsetReader extends Client {
 
     private void read(String group, Consumer<Boolean> onEnd) {
         long floor = floors.get(group);
-        // A deposed coordinator may answer from its old state, as in Apache Kafka. So ask the latest one.
-        int coordinator = history.log(Load.OFFSETS).latestElection().leader();
+        // Any node may be a deposed coordinator.
+        int coordinator = caller.time().oneIn(2)
+                ? caller.anyNode()
+                : history.log(Load.OFFSETS).latestElection().leader();
         caller.<OffsetFetchResponse>send(
                 coordinator,
                 request(group),
