@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc;
 
+import static dev.millrace.connector.jdbc.SourceFixture.Sample.EXACT;
+import static dev.millrace.connector.jdbc.SourceFixture.Sample.OTHER_TYPE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +37,22 @@ class H2SourceTest extends ConcurrentSourceSuite {
                 new Sample("float", "1.1", 1.1),
                 new Sample("decimal(5, 2)", "9.9", new BigDecimal("9.90")),
                 new Sample("decfloat", "1.5", new BigDecimal("1.500000000000000000")),
+                new Sample("decfloat", "1e2000000", "1E+2000000", OTHER_TYPE),
+                new Sample("decfloat", "'-Infinity'", "-Infinity", OTHER_TYPE),
+                new Sample("double", "'NaN'", Double.NaN),
+                new Sample("char(3)", "'a'", "a  "),
+                new Sample("interval day", "interval '2' day", "INTERVAL '2' DAY"),
+                new Sample("geometry", "'POINT (1 2)'", "POINT (1 2)"),
+                new Sample("row(a int, b varchar)", "row(1, 'a')", "ROW (1, a)"),
+                new Sample("int array array", "array[array[1]]", "[[1]]", OTHER_TYPE),
+                new Sample("date", "'999999999-12-31'", "999999999-12-31", OTHER_TYPE),
+                new Sample("date", "'-4712-01-01'", at("-4712-01-01T00:00:00Z")),
+                new Sample(
+                        "timestamp with time zone",
+                        "'999999999-01-01 00:00:00Z'",
+                        "+999999999-01-01T00:00:00Z",
+                        OTHER_TYPE),
+                new Sample("time(9)", "'23:59:59.999999999'", at("1970-01-01T23:59:59.999Z"), EXACT),
                 new Sample("clob", "'ü😀'", "ü😀"),
                 new Sample("blob", "x'00ff'", new byte[] {0, -1}),
                 new Sample("enum('a', 'b')", "'b'", "b"),
@@ -41,7 +60,7 @@ class H2SourceTest extends ConcurrentSourceSuite {
                 new Sample("uuid", "'" + new UUID(1, 2) + "'", new UUID(1, 2).toString()),
                 new Sample("int array", "array[1, null]", Arrays.asList(1, null)),
                 new Sample("date", "'1500-02-28'", at("1500-02-28T00:00:00Z")),
-                new Sample("time with time zone", "'10:00:00+02'", at("1970-01-01T08:00:00Z")),
+                new Sample("time with time zone", "'10:00:00+02'", at("1970-01-01T08:00:00Z"), EXACT),
                 new Sample("timestamp", "'2024-03-10 02:30:00'", at("2024-03-09T17:30:00Z")),
                 new Sample("timestamp with time zone", "'2024-03-10 02:30:00+01'", at("2024-03-10T01:30:00Z")));
     }
@@ -63,15 +82,57 @@ class H2SourceTest extends ConcurrentSourceSuite {
                 new Sample("decimal(15, 2)", "9.9", 9.9), new Sample("decimal(16, 2)", "9.9", new BigDecimal("9.90")));
     }
 
+    @Test
+    void warns_of_decimals_that_a_double_rounds() {
+        source.set("numeric.mapping=best_fit_eager_double");
+        assertArrive(
+                new Sample("decimal(30, 20)", "9.9", 9.9),
+                new Sample("decimal(30, 20)", "0.10000000000000001", 0.1, "set numeric.mapping=none"),
+                new Sample("decimal(402, 1)", "1e400", new BigDecimal("1e400").setScale(1), OTHER_TYPE));
+    }
+
+    @Test
+    void rounds_no_key() {
+        sql(
+                "create table parts (id decimal(30, 20) primary key)",
+                "insert into parts values (0.1), (0.10000000000000001)");
+        source.set("mode=bulk", "poll.interval.ms=-1", "numeric.mapping=best_fit_eager_double", "pk.mode=record_key");
+        assertThat(source.start().readAll())
+                .extracting(SourceRecord::key)
+                .containsExactly(0.1, new BigDecimal("0.10000000000000001000"));
+    }
+
+    @Test
+    void takes_the_settings_of_moved_configs() {
+        source.set(
+                "quote.sql.identifiers=never",
+                "transaction.isolation.mode=READ_COMMITTED",
+                "numeric.precision.mapping=true");
+        assertArrive(new Sample("decimal(9)", "7", 7));
+        sql("alter table samples add column \"id\" int");
+        assertThatThrownBy(source.set("incrementing.column.name=id").start()::readAll)
+                .hasMessageContainingAll("quote.sql.identifiers", "several columns named id");
+    }
+
+    @Test
+    void warns_once_of_timestamps_in_the_future() {
+        sql(
+                "create table orders (id int primary key, changed timestamp not null)",
+                "insert into orders values (1, '2999-01-01')");
+        source.set("mode=timestamp", "timestamp.column.name=changed").start().readAll();
+        assertThat(warnings.lines()).singleElement().asString().contains("table PUBLIC.ORDERS", "set db.timezone");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "micros_string, -876544",
-        "nanos_string, -876543211",
-        "micros_iso_datetime_string, 1969-12-31T23:59:59.123456Z"
+        "micros_string, -876544, " + EXACT,
+        "nanos_string, -876543211,",
+        "micros_iso_datetime_string, 1969-12-31T23:59:59.123456Z, " + EXACT,
+        "exact, 1969-12-31T23:59:59.123456789Z,"
     })
-    void keeps_fractions_of_milliseconds(String granularity, String expected) {
+    void keeps_fractions_of_milliseconds(String granularity, String expected, String warning) {
         source.set("timestamp.granularity=" + granularity);
-        assertArrive(new Sample("timestamp(9) with time zone", "'1969-12-31 23:59:59.123456789Z'", expected));
+        assertArrive(new Sample("timestamp(9) with time zone", "'1969-12-31 23:59:59.123456789Z'", expected, warning));
     }
 
     @Test

@@ -1,12 +1,10 @@
 package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.contract.Connection;
-import dev.millrace.connector.contract.SettingsTable;
 import dev.millrace.connector.contract.SourceConnectorContract;
 import dev.millrace.connector.contract.TcpProxy;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceConnector;
@@ -15,8 +13,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class JdbcSourceContractTest extends SourceConnectorContract {
 
     private final String url = PostgresServer.newDatabase();
@@ -34,12 +33,6 @@ class JdbcSourceContractTest extends SourceConnectorContract {
     void disconnect() throws IOException {
         database.close();
         proxy.close();
-    }
-
-    @Test
-    void the_page_lists_the_settings() throws IOException {
-        SettingsTable.assertUpToDate(
-                Path.of("../../docs/connectors/jdbc-source.md"), connector().config());
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -31,7 +33,7 @@ public final class MariaDbServer {
     private MariaDbServer() {}
 
     private static final class Started {
-        static final int PORT = GIVEN_PORT == null ? start() : GIVEN_PORT;
+        static final int PORT = GIVEN_PORT == null ? start(false) : GIVEN_PORT;
     }
 
     /** Returns the URL of a new, empty database; the user is in it, and needs no password. */
@@ -42,6 +44,14 @@ public final class MariaDbServer {
         String name = "test" + ProcessHandle.current().pid() + "x" + DATABASES.incrementAndGet();
         Jdbi.create(url(Started.PORT, "")).useHandle(server -> server.execute("CREATE DATABASE " + name));
         return url(Started.PORT, name);
+    }
+
+    /** Starts a further server that has accounts and system tables, and returns the URL of its database {@code test}. */
+    static String newInstalledServer(String... options) {
+        Assumptions.assumeTrue(
+                program("mariadb-install-db").isPresent() && program("mariadb").isPresent(),
+                "no mariadb-install-db on this machine; Debian has it in mariadb-server");
+        return url(start(true, options), "test");
     }
 
     private static Optional<String> program(String name) {
@@ -56,21 +66,30 @@ public final class MariaDbServer {
         return "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root";
     }
 
-    private static int start() {
+    private static int start(boolean installed, String... options) {
         try {
             Path folder = Files.createTempDirectory("millrace-mariadb");
             int port = freePort();
             Path log = folder.resolve("mariadbd.log");
-            // An empty folder and no accounts: mariadb-install-db needs programs of other packages.
-            Process server = new ProcessBuilder(
-                            program("mariadbd").orElseThrow(),
-                            "--no-defaults",
-                            "--skip-grant-tables",
-                            "--user=" + System.getProperty("user.name"),
-                            "--datadir=" + Files.createDirectory(folder.resolve("data")),
-                            "--port=" + port,
-                            "--bind-address=127.0.0.1",
-                            "--socket=" + folder.resolve("socket"))
+            String user = "--user=" + System.getProperty("user.name");
+            String data = "--datadir=" + Files.createDirectory(folder.resolve("data"));
+            List<String> command = new ArrayList<>(List.of(
+                    program("mariadbd").orElseThrow(),
+                    "--no-defaults",
+                    user,
+                    data,
+                    "--port=" + port,
+                    "--bind-address=127.0.0.1",
+                    "--socket=" + folder.resolve("socket")));
+            command.addAll(List.of(options));
+            if (installed) {
+                install(log, user, data);
+                command.add("--skip-name-resolve");
+            } else {
+                // An empty folder and no accounts: mariadb-install-db needs programs of other packages.
+                command.add("--skip-grant-tables");
+            }
+            Process server = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
@@ -88,6 +107,22 @@ public final class MariaDbServer {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void install(Path log, String user, String data) throws IOException {
+        Process installer = new ProcessBuilder(
+                        program("mariadb-install-db").orElseThrow(),
+                        "--no-defaults",
+                        "--auth-root-authentication-method=normal",
+                        "--skip-name-resolve",
+                        user,
+                        data)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        assertThat(installer.onExit().join().exitValue())
+                .as(Files.readString(log))
+                .isZero();
     }
 
     private static int freePort() throws IOException {

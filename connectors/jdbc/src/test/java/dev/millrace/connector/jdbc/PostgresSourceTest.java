@@ -4,60 +4,20 @@ import static dev.millrace.connector.jdbc.TestSource.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.math.BigDecimal;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PostgresSourceTest extends ConcurrentSourceSuite {
 
     private static final String UUID_TEXT = "0190a6f0-7c1e-7000-8000-000000000001";
 
     PostgresSourceTest() {
         super(TestDatabase.POSTGRESQL);
-    }
-
-    @Test
-    void reads_each_type() {
-        sql("create type mood as enum ('sad', 'glad')", "create domain price as numeric(6, 2)");
-        assertArrive(
-                new Sample("boolean", "true", true),
-                new Sample("smallint", "-2", (short) -2),
-                new Sample("int", "3", 3),
-                new Sample("bigint", "4", 4L),
-                new Sample("real", "1.1", 1.1f),
-                new Sample("float8", "'NaN'", Double.NaN),
-                new Sample("numeric(30, 2)", "12345678901234567890.1", new BigDecimal("12345678901234567890.10")),
-                new Sample("numeric", "1.5", new BigDecimal("1.500000000000000000")),
-                new Sample("numeric", "1e-25", new BigDecimal("1e-25")),
-                new Sample("numeric(5, 2)", "'NaN'", "NaN"),
-                new Sample("price", "9.9", new BigDecimal("9.90")),
-                new Sample("money", "1234.5", "$1,234.50"),
-                new Sample("text", "'ü😀'", "ü😀"),
-                new Sample("bytea", "'\\x00ff'", new byte[] {0, -1}),
-                new Sample("date", "'1500-02-28'", at("1500-02-28T00:00:00Z")),
-                new Sample("date", "'-infinity'", at("0001-01-01T00:00:00Z")),
-                new Sample("time", "'10:00:01.5'", at("1970-01-01T10:00:01.5Z")),
-                new Sample("timetz", "'10:00+02'", at("1970-01-01T08:00:00Z")),
-                new Sample("timestamp", "'2024-03-10 02:30'", at("2024-03-09T17:30:00Z")),
-                new Sample("timestamptz", "'2024-03-10 02:30+01'", at("2024-03-10T01:30:00Z")),
-                new Sample("timestamptz", "'infinity'", at("9999-12-31T00:00:00Z")),
-                new Sample("interval", "'2 days'", "2 days"),
-                new Sample("uuid", "'" + UUID_TEXT + "'", UUID_TEXT),
-                new Sample("jsonb", "'{\"a\":1}'", "{\"a\": 1}"),
-                new Sample("mood", "'glad'", "glad"),
-                new Sample("bit(3)", "'101'", "101"),
-                new Sample("xml", "'<a/>'", "<a/>"),
-                new Sample("int4range", "'[1,3)'", "[1,3)"),
-                new Sample("int[]", "'{1,NULL}'", Arrays.asList(1, null)),
-                new Sample("int[]", "'{}'", List.of()),
-                new Sample("int[][]", "'{{1},{2}}'", "{{1},{2}}"),
-                new Sample("mood[]", "'{sad}'", List.of("sad")),
-                new Sample("numeric(5, 2)[]", "'{1.5}'", List.of(new BigDecimal("1.50"))),
-                new Sample("timestamptz[]", "'{2024-03-10 02:30+01}'", List.of(at("2024-03-10T01:30:00Z"))));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.testing.Patience;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
@@ -7,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ abstract class SourceFixture {
     String url;
     Handle database;
     TestSource source;
+    SourceWarnings warnings;
 
     SourceFixture(TestDatabase kind) {
         this.kind = kind;
@@ -33,6 +37,7 @@ abstract class SourceFixture {
     final void connect() {
         url = kind.newDatabase();
         database = session(kind, url);
+        warnings = new SourceWarnings();
         source = new TestSource(url);
     }
 
@@ -40,16 +45,23 @@ abstract class SourceFixture {
     final void disconnect() {
         if (source != null) {
             source.close();
+            warnings.close();
             database.close();
         }
     }
 
-    /** Opens a session whose local time is UTC, the default of {@code db.timezone}. */
+    /** Opens a session whose local time is UTC, the default of {@code db.timezone}, and which waits long for locks. */
     static Handle session(TestDatabase kind, String url) {
         Handle session = Jdbi.open(url);
-        if (kind != TestDatabase.SQLITE) {
-            session.execute(kind == TestDatabase.MARIADB ? "SET time_zone = '+00:00'" : "SET TIME ZONE 'UTC'");
-        }
+        List<String> setUp =
+                switch (kind) {
+                    case H2 -> List.of("SET TIME ZONE 'UTC'", "SET LOCK_TIMEOUT " + Patience.LIMIT.toMillis());
+                    case POSTGRESQL -> List.of("SET TIME ZONE 'UTC'");
+                    case MARIADB ->
+                        List.of("SET time_zone = '+00:00', innodb_lock_wait_timeout = " + Patience.LIMIT.toSeconds());
+                    case SQLITE -> List.of("PRAGMA busy_timeout = " + Patience.LIMIT.toMillis());
+                };
+        setUp.forEach(session::execute);
         return session;
     }
 
@@ -57,7 +69,7 @@ abstract class SourceFixture {
         return session(kind, url);
     }
 
-    /** Replaces SERIAL, MOMENT and NOW with the database's own words. */
+    /** Replaces SERIAL, MOMENT, LONGTEXT and NOW with the database's own words. */
     static String translate(TestDatabase kind, String sql) {
         String serial =
                 switch (kind) {
@@ -67,6 +79,7 @@ abstract class SourceFixture {
                 };
         return sql.replace("SERIAL", serial)
                 .replace("MOMENT", kind == TestDatabase.MARIADB ? "datetime(6)" : "timestamp")
+                .replace("LONGTEXT", kind == TestDatabase.MARIADB ? "longtext" : "text")
                 .replace("NOW", kind == TestDatabase.SQLITE ? "current_timestamp" : "localtimestamp(6)");
     }
 
@@ -90,13 +103,22 @@ abstract class SourceFixture {
         return records;
     }
 
-    record Sample(String type, String literal, Object expected) {}
+    /** @param warning a part of the column's one warning; null if it has none */
+    record Sample(String type, String literal, Object expected, String warning) {
+
+        static final String OTHER_TYPE = "have another type for it";
+        static final String EXACT = "set timestamp.granularity=exact";
+
+        Sample(String type, String literal, Object expected) {
+            this(type, literal, expected, null);
+        }
+    }
 
     static Date at(String instant) {
         return Date.from(Instant.parse(instant));
     }
 
-    /** Reads a row with these values and a row of nulls, in a JVM whose zone lacks the hour after 2024-03-10 02:00. */
+    /** Reads two rows with these values and a row of nulls, in a JVM whose zone lacks the hour after 2024-03-10 02:00. */
     final void assertArrive(Sample... samples) {
         sql(
                 "create table samples (id int primary key"
@@ -106,13 +128,14 @@ abstract class SourceFixture {
                         + ")",
                 "insert into samples values (1, "
                         + Stream.of(samples).map(Sample::literal).collect(Collectors.joining(", ")) + ")",
-                "insert into samples (id) values (2)");
+                "insert into samples (id) values (2)",
+                "insert into samples values (3, "
+                        + Stream.of(samples).map(Sample::literal).collect(Collectors.joining(", ")) + ")");
         TimeZone zone = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("America/New_York"));
         try {
-            List<SourceRecord> records = source.set("mode=incrementing", "db.timezone=Asia/Tokyo")
-                    .start()
-                    .readAll();
+            source.settings.putIfAbsent("db.timezone", "Asia/Tokyo");
+            List<SourceRecord> records = source.set("mode=incrementing").start().readAll();
             SoftAssertions.assertSoftly(softly -> {
                 for (int i = 0; i < samples.length; i++) {
                     softly.assertThat(TestSource.field(records.get(0), "c" + i))
@@ -121,10 +144,25 @@ abstract class SourceFixture {
                     softly.assertThat(TestSource.field(records.get(1), "c" + i))
                             .as(samples[i].type())
                             .isNull();
+                    softly.assertThat(warningsOf("c" + i))
+                            .as("warnings of %s", samples[i])
+                            .hasSize(samples[i].warning() == null ? 0 : 1)
+                            .allMatch(containing(samples[i].warning()));
                 }
             });
         } finally {
             TimeZone.setDefault(zone);
         }
+    }
+
+    private List<String> warningsOf(String column) {
+        return warnings.lines().stream()
+                .filter(Pattern.compile("(?i)column " + column + " of table \\S*samples ")
+                        .asPredicate())
+                .toList();
+    }
+
+    private static Predicate<String> containing(String part) {
+        return line -> part != null && line.contains(part);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.values.KeyColumn;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -121,6 +122,35 @@ abstract class SourceSuite extends SourceFixture {
     }
 
     @Test
+    void names_the_row_in_the_offset_that_ends_a_round() {
+        sql("create table orders (id int primary key)", "insert into orders values (6), (7)");
+        SourceRecord last =
+                source.set("mode=bulk", "poll.interval.ms=-1").start().readAll().get(1);
+        assertThat(last.sourceOffset().containsValue(7L)).isTrue();
+        new JdbcSourceConnector().alterOffsets(source.settings, Map.of(last.sourcePartition(), last.sourceOffset()));
+        assertThat(ids(source.set("poll.interval.ms=0").start().read(2))).containsExactly(6, 7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'primary key (sensor, seen)', ''", "'unique (sensor, seen)', 'sensor,seen'"})
+    void changes_no_key(String constraint, String keyFields) {
+        sql("create table ticks (sensor int, seen MOMENT, changed MOMENT, " + constraint + ")", """
+                insert into ticks values (1, '2024-03-01 10:00:00', null), (1, '2024-03-01 10:00:00.0001', '2024-03-01 10:00:00.0001'),
+                  (1, '2024-03-31 02:30:00', null), (1, '2024-03-31 03:30:00', null)""");
+        source.set("mode=bulk", "poll.interval.ms=-1", "db.timezone=Europe/Berlin", "pk.fields=" + keyFields);
+        List<SourceRecord> records = source.start().readAll();
+        assertThat(records)
+                .extracting(record -> field(record, "seen"))
+                .satisfiesExactly(
+                        seen -> assertThat(seen).isEqualTo(at("2024-03-01T09:00:00Z")),
+                        seen -> assertThat(seen).isEqualTo("2024-03-01T09:00:00.000100Z"),
+                        seen -> assertThat(seen).asString().startsWith("2024-03-31 02:30:00"),
+                        seen -> assertThat(seen).isEqualTo(at("2024-03-31T01:30:00Z")));
+        assertThat(field(records.get(1), "changed")).isEqualTo(at("2024-03-01T09:00:00Z"));
+        assertThat(warnings.lines()).hasSize(3).allMatch(line -> line.contains(Sample.EXACT));
+    }
+
+    @Test
     void repeats_a_query_in_its_own_order() {
         sql("create table orders (id int)", "insert into orders values (1), (2), (2)");
         source.set("mode=bulk", "topic.prefix=all", "query=select id from orders order by id desc;");
@@ -156,6 +186,19 @@ abstract class SourceSuite extends SourceFixture {
         assertThat(records).hasSizeLessThan(160);
         records.addAll(source.readAll());
         assertThat(ids(records)).hasSize(160).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table.whitelist=texts", "query=select * from texts order by id"})
+    void reads_wide_rows_among_narrow_ones_in_order(String input) {
+        List<Integer> lengths = List.of(3_000_000, 0, 1_500, 2_097_152, 3_000_001, 70_000, 1, 3_000_002);
+        sql("create table texts (id int primary key, body LONGTEXT)");
+        IntStream.range(0, lengths.size())
+                .forEach(id -> database.execute("insert into texts values (?, ?)", id, "x".repeat(lengths.get(id))));
+        source.set("mode=bulk", "poll.interval.ms=-1", "topic.prefix=a", input);
+        assertThat(source.start().readAll())
+                .extracting(record -> field(record, "body").toString().length())
+                .isEqualTo(lengths);
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
-import java.time.Duration;
+import dev.millrace.testing.Patience;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.metrics.Metrics;
@@ -26,8 +27,6 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Runs a source task as a worker with exactly-once support does: the records of a poll are stored with their offsets. */
 final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCloseable {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     final Map<String, String> settings = new HashMap<>();
     final Map<Map<String, ?>, Map<String, ?>> offsets = new ConcurrentHashMap<>();
@@ -85,6 +84,15 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
         return readUntil(records -> isCaughtUp());
     }
 
+    /** Does the same without keeping the records. */
+    void forEach(Consumer<SourceRecord> action) {
+        readUntil(records -> {
+            records.forEach(action);
+            records.clear();
+            return isCaughtUp();
+        });
+    }
+
     /** Polls until the task has seen new rows and has had time to return them. */
     List<SourceRecord> readWhileHeldBack() {
         List<SourceRecord> records = readUntil(read -> !read.isEmpty() || !isCaughtUp());
@@ -101,7 +109,7 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     }
 
     private List<SourceRecord> readUntil(Predicate<List<SourceRecord>> enough) {
-        Instant deadline = Instant.now().plus(PATIENCE);
+        Instant deadline = Instant.now().plus(Patience.LIMIT);
         List<SourceRecord> records = new ArrayList<>();
         while (!enough.test(records)) {
             assertThat(Instant.now())

@@ -17,6 +17,7 @@ final class BatchQueue {
     private static final int BATCHES_MAX = 2;
 
     private final Deque<List<SourceRecord>> batches = new ArrayDeque<>();
+    private boolean workerHasBatch;
     private boolean caughtUp;
     private boolean closed;
     private @Nullable Throwable failure;
@@ -27,21 +28,36 @@ final class BatchQueue {
      * @throws CancellationException when the queue is closed
      */
     synchronized void put(List<SourceRecord> batch) {
+        waitAsReader(() -> batches.size() < BATCHES_MAX);
+        caughtUp = false;
+        batches.add(batch);
+        notifyAll();
+    }
+
+    /**
+     * Waits until the worker has taken all batches and has polled again.
+     *
+     * @throws CancellationException when the queue is closed
+     */
+    synchronized void awaitWorker() {
+        waitAsReader(() -> batches.isEmpty() && !workerHasBatch);
+    }
+
+    private void waitAsReader(BooleanSupplier condition) {
         try {
-            waitUntil(() -> batches.size() < BATCHES_MAX, Long.MAX_VALUE);
+            waitUntil(condition, Long.MAX_VALUE);
         } catch (InterruptedException e) {
             close(); // Only a stop interrupts the reader.
         }
         if (closed) {
             throw new CancellationException();
         }
-        caughtUp = false;
-        batches.add(batch);
-        notifyAll();
     }
 
     /** Returns the next batch, or null after the wait. Throws the reader's failure after the batches before it. */
     synchronized @Nullable List<SourceRecord> poll(long waitMs) throws InterruptedException {
+        workerHasBatch = false;
+        notifyAll();
         waitUntil(() -> !batches.isEmpty() || failure != null, waitMs);
         if (closed) {
             return null;
@@ -50,6 +66,7 @@ final class BatchQueue {
             throw new ConnectException(
                     failure instanceof KafkaException ? failure.getMessage() : failure.toString(), failure);
         }
+        workerHasBatch = !batches.isEmpty();
         notifyAll();
         return batches.poll();
     }
@@ -70,6 +87,10 @@ final class BatchQueue {
     /** Returns whether the queue is closed within the time. */
     synchronized boolean awaitClose(long waitMs) throws InterruptedException {
         waitUntil(() -> false, waitMs);
+        return closed;
+    }
+
+    synchronized boolean isClosed() {
         return closed;
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.Dialect;
@@ -73,12 +74,14 @@ public final class JdbcSourceTask extends SourceTask {
     private void read(SourceConfig config) {
         InstantSource clock = InstantSource.system();
         Dialect dialect = config.connection.dialect();
-        try (Database database = Database.connect(config.connection)) {
+        try (HeapShare heap = new HeapShare(queue::isClosed, queue::awaitWorker);
+                Database database = Database.connect(config.connection)) {
             Relations relations = new Relations(
                     new Session(database, SourceDialect.of(dialect), config.getInt(SourceSettings.QUERY_TIMEOUT_MS)),
                     dialect);
             session = relations.session();
-            ScanFactory factory = new ScanFactory(config, relations, context.offsetStorageReader(), queue::put, clock);
+            ScanFactory factory =
+                    new ScanFactory(config, relations, heap, context.offsetStorageReader(), queue::put, clock);
             ScanScheduler scheduler =
                     new ScanScheduler(config, database, new TableDiscovery(config, relations, factory), clock);
             long pauseMs = 0;

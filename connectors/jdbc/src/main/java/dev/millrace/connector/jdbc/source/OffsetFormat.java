@@ -28,6 +28,7 @@ public final class OffsetFormat {
     private static final String NANOS = "timestamp_nanos";
     private static final String ORDER = "order_by";
     private static final String COMPLETED = "completed_at";
+    private static final String LAST_PREFIX = "last.";
     private static final String TABLE = "table";
     private static final String QUERY = "query";
 
@@ -83,6 +84,7 @@ public final class OffsetFormat {
         }
         offset.forEach((field, value) -> {
             boolean known = field.startsWith(KEY_PREFIX)
+                    || field.startsWith(LAST_PREFIX)
                     || Set.of(TIMESTAMP, NANOS, INCREMENTING, ORDER, COMPLETED).contains(field);
             if (!known || !(value instanceof String || value instanceof Long || value instanceof Integer)) {
                 throw new ConnectException("offset " + offset + " has a wrong field '" + field
@@ -100,6 +102,17 @@ public final class OffsetFormat {
         }
         if (position.completedAtMs() != null) {
             offset.put(COMPLETED, position.completedAtMs());
+        }
+        return offset;
+    }
+
+    /** Writes the position behind a row. The end of a round has no key, so it gets the row's for messages about the record. */
+    Map<String, Object> write(Position position, Key row) {
+        Map<String, Object> offset = write(position);
+        if (position.completedAtMs() != null) {
+            for (int i = 0; i < row.values().size(); i++) {
+                offset.put(LAST_PREFIX + fields.get(i), row.values().get(i));
+            }
         }
         return offset;
     }

@@ -41,7 +41,7 @@ final class RecordBatches implements Cursor.Output {
             boolean isLast = i + 1 == rows.size();
             boolean endsGroup = isLast || !rows.get(i + 1).key().equals(row.key());
             if (endsGroup) {
-                offset = offsets.write(isLast ? after : Position.after(row.key()));
+                offset = isLast ? offsets.write(after, row.key()) : offsets.write(Position.after(row.key()));
             }
             SchemaAndValue key = keys.of(row.value());
             SourceRecord record = new SourceRecord(

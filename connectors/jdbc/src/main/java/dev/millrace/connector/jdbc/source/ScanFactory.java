@@ -2,12 +2,14 @@ package dev.millrace.connector.jdbc.source;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.KeysetQueries;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.BulkScan;
 import dev.millrace.connector.jdbc.source.scan.Cursor;
 import dev.millrace.connector.jdbc.source.scan.IncrementalScan;
@@ -35,6 +37,7 @@ final class ScanFactory {
     private final SourceConfig config;
     private final Session session;
     private final Relations relations;
+    private final HeapShare heap;
     private final OffsetStorageReader storedOffsets;
     private final Consumer<List<SourceRecord>> batches;
     private final InstantSource clock;
@@ -46,12 +49,14 @@ final class ScanFactory {
     ScanFactory(
             SourceConfig config,
             Relations relations,
+            HeapShare heap,
             OffsetStorageReader storedOffsets,
             Consumer<List<SourceRecord>> batches,
             InstantSource clock) {
         this.config = config;
         this.session = relations.session();
         this.relations = relations;
+        this.heap = heap;
         this.storedOffsets = storedOffsets;
         this.batches = batches;
         this.clock = clock;
@@ -77,16 +82,17 @@ final class ScanFactory {
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
         RecordKeys keys = new RecordKeys(planner.recordKey());
+        RowReader reader = new RowReader(relation.table(), planner.keyColumns(), session.dialect(), config.types);
         List<Scan> scans = planner.plan(taskStart).stream()
-                .map(plan -> scan(relation, plan, keys))
+                .map(plan -> scan(relation, plan, reader, keys))
                 .toList();
         return new Source(relation.toString(), relation.table(), relation.parents(), scans);
     }
 
-    private Scan scan(Relation relation, ScanPlan plan, RecordKeys keys) {
+    private Scan scan(Relation relation, ScanPlan plan, RowReader reader, RecordKeys keys) {
         KeysetQueries queries = new KeysetQueries(
                 relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
-        SortedRows rows = new KeysetRows(session, queries, config.types, config.waitsForTransactions());
+        SortedRows rows = new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions());
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         Cursor cursor = new Cursor(
                 rows,

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,16 @@ record ScanPlanner(
                     relation + " has no primary key for the records' keys; name its unique columns");
         }
         return primaryKey().stream().map(ResultColumn::name).toList();
+    }
+
+    /** Returns the columns that tell rows apart. */
+    Set<String> keyColumns() {
+        return relation.columns().stream()
+                .map(ResultColumn::name)
+                .filter(column -> primaryKeyNames().stream()
+                        .anyMatch(name ->
+                                column.equalsIgnoreCase(name) || column.equalsIgnoreCase(Relation.unqualified(name))))
+                .collect(Collectors.toSet());
     }
 
     /** Rows without a timestamp have no place in the order of time, and get a scan of their own. */
@@ -171,13 +182,31 @@ record ScanPlanner(
     }
 
     private List<ResultColumn> primaryKey() {
-        return columns(
-                relation.primaryKey().isEmpty() ? config.getList(SourceSettings.PK_FIELDS) : relation.primaryKey(),
-                SourceSettings.PK_FIELDS);
+        return primaryKeyNames().stream()
+                .map(name -> relation.column(name, SourceSettings.PK_FIELDS))
+                .toList();
+    }
+
+    private List<String> primaryKeyNames() {
+        return relation.primaryKey().isEmpty() ? config.getList(SourceSettings.PK_FIELDS) : relation.primaryKey();
     }
 
     private List<ResultColumn> columns(List<String> names, String setting) {
-        return names.stream().map(name -> relation.column(name, setting)).toList();
+        return names.stream().map(name -> column(name, setting)).toList();
+    }
+
+    /** Without quotes, the database would choose between names that differ in letter case only. */
+    private ResultColumn column(String name, String setting) {
+        ResultColumn column = relation.column(name, setting);
+        if (!config.quotesNames()
+                && relation.columns().stream()
+                        .anyMatch(other -> !other.equals(column) && other.name().equalsIgnoreCase(column.name()))) {
+            throw new SettingException(
+                    SourceSettings.QUOTE,
+                    relation + " has several columns named " + Printable.line(name)
+                            + " without quotes; set it to always, and name the column exactly");
+        }
+        return column;
     }
 
     private KeyColumn keyColumn(ResultColumn column) {

@@ -99,7 +99,13 @@ final class ScanScheduler {
         }
         long pauseMs = Math.min(
                 FIRST_PAUSE_MS << Math.min(failures++, Integer.SIZE), config.getLong(ConnectionConfig.BACKOFF_MS));
-        LOG.warn("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, database.explain(failure));
+        if (failures == 1) {
+            LOG.warn(
+                    "The database can't be read, and the source tries again; check the database if this lasts: {}",
+                    database.explain(failure));
+        } else {
+            LOG.info("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, database.explain(failure));
+        }
         return pauseMs;
     }
 }

@@ -116,6 +116,9 @@ public final class SourceConfig extends AbstractConfig {
         if (!chosen.equals("AUTO")) {
             return NumericMapping.valueOf(chosen);
         }
+        if (getBoolean(SourceSettings.NUMERIC_PRECISION_MAPPING)) {
+            return NumericMapping.PRECISION_ONLY;
+        }
         boolean losesScale = "false".equalsIgnoreCase(settings.get("value.converter.schemas.enable"))
                 && !"numeric".equalsIgnoreCase(settings.get("value.converter.decimal.format"));
         return losesScale ? NumericMapping.BEST_FIT_OR_STRING : NumericMapping.NONE;
@@ -149,6 +152,19 @@ public final class SourceConfig extends AbstractConfig {
 
     boolean waitsForTransactions() {
         return mode != Mode.BULK && getBoolean(SourceSettings.WAIT_FOR_TRANSACTIONS);
+    }
+
+    /** Returns the name of the setting that holds the mode's rows back. */
+    String delaySetting() {
+        return mode == Mode.INCREMENTING ? SourceSettings.INCREMENTING_DELAY_MS : SourceSettings.TIMESTAMP_DELAY_MS;
+    }
+
+    boolean hasLongerDelay() {
+        return ((Number) get(delaySetting())).longValue() > SourceSettings.DEFAULT_DELAY_MS;
+    }
+
+    boolean quotesNames() {
+        return constant(SourceSettings.QUOTE).equals("ALWAYS");
     }
 
     boolean hasRecordKeys() {

@@ -48,9 +48,14 @@ public final class SourceSettings {
     static final String GRANULARITY = "timestamp.granularity";
     static final String POLL_INTERVAL_MS = "poll.interval.ms";
     static final String BATCH_MAX_ROWS = "batch.max.rows";
+    static final String QUOTE = "quote.sql.identifiers";
+    static final String ISOLATION = "transaction.isolation.mode";
+    static final String NUMERIC_PRECISION_MAPPING = "numeric.precision.mapping";
+
+    static final int DEFAULT_DELAY_MS = 1_000;
 
     public static final ConfigDef DEFINITION =
-            polling(records(tables(modes(ConnectionConfig.define(new ConfigDef())))));
+            moved(polling(records(tables(modes(ConnectionConfig.define(new ConfigDef()))))));
 
     private SourceSettings() {}
 
@@ -84,7 +89,7 @@ public final class SourceSettings {
                 .define(
                         INCREMENTING_DELAY_MS,
                         ConfigDef.Type.INT,
-                        1_000,
+                        DEFAULT_DELAY_MS,
                         atLeast(0),
                         Importance.LOW,
                         "The least time that rows behind a gap in the numbers are held back.")
@@ -115,7 +120,7 @@ public final class SourceSettings {
                 .define(
                         TIMESTAMP_DELAY_MS,
                         ConfigDef.Type.LONG,
-                        1_000L,
+                        (long) DEFAULT_DELAY_MS,
                         atLeast(0),
                         Importance.MEDIUM,
                         "The least age of a timestamp, by the database's clock, before its row is read.")
@@ -235,7 +240,7 @@ public final class SourceSettings {
                                 .map(Enum::name)
                                 .toArray(String[]::new)),
                         Importance.LOW,
-                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, and the same with nanos.");
+                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, and the same with nanos; exact changes no date or time.");
     }
 
     private static ConfigDef polling(ConfigDef definition) {
@@ -275,5 +280,29 @@ public final class SourceSettings {
                         atLeast(-1),
                         Importance.LOW,
                         "Retries in a row after temporary failures, with pauses that grow to connection.backoff.ms; -1 for no limit.");
+    }
+
+    private static ConfigDef moved(ConfigDef definition) {
+        return definition
+                .define(
+                        QUOTE,
+                        ConfigDef.Type.STRING,
+                        "always",
+                        in("always", "never"),
+                        Importance.LOW,
+                        "For moved configs: names match in any letter case with always and with never.")
+                .define(
+                        ISOLATION,
+                        ConfigDef.Type.STRING,
+                        "DEFAULT",
+                        in("DEFAULT", "READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"),
+                        Importance.LOW,
+                        "For moved configs: each page is a snapshot of committed rows at any level. READ_UNCOMMITTED is refused.")
+                .define(
+                        NUMERIC_PRECISION_MAPPING,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "For moved configs: true makes precision_only the default of numeric.mapping.");
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,13 +49,11 @@ final class TableDiscovery {
 
     /** Adds new tables and removes dropped ones. The first search refuses settings with which no table can be read. */
     void refresh() {
-        if (!started && config.waitsForTransactions()) {
-            relations
-                    .session()
-                    .hiddenTransactions()
-                    .forEach(reason -> warn(
-                            "Some open transactions can't be seen, so rows that take longer than the delay may be missed: "
-                                    + reason));
+        if (!started && config.waitsForTransactions() && !config.hasLongerDelay()) {
+            for (String reason : relations.session().hiddenTransactions()) {
+                warn("Rows of slow transactions may be missed, because " + reason + ", or set " + config.delaySetting()
+                        + " above the time until a transaction's rows show here");
+            }
         }
         if (config.query == null) {
             refreshTables();
@@ -69,7 +68,9 @@ final class TableDiscovery {
         List<QualifiedName> selected = select();
         for (QualifiedName table : List.copyOf(sources.keySet())) {
             if (!selected.contains(table)) {
-                LOG.warn("Table is dropped or renamed: table={}", table);
+                warn(
+                        "Table " + table
+                                + " is not read, since it is dropped or renamed; restore it, or name its successor in the settings");
                 sources.remove(table);
             }
         }
@@ -106,9 +107,10 @@ final class TableDiscovery {
                         "no table " + missing + "; " + known
                                 + "; correct the name, or use table.include.list to wait for the table");
             }
-            warn("No table matches the settings yet; " + known);
+            warn("No table matches the settings yet, and " + known + "; create one, or correct the lists of tables");
         }
-        missing.forEach(name -> warn("A table of table.whitelist does not exist yet: table=" + name));
+        missing.forEach(name ->
+                warn("Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
         config.topics.requireDistinct(selected);
         return selected;
     }
@@ -121,7 +123,7 @@ final class TableDiscovery {
             if (config.tables.isByName()) {
                 throw e;
             }
-            warn("Table is left out: " + e.getMessage());
+            warn("Table " + table + " is left out; correct this, or name it in table.blacklist: " + e.getMessage());
             refusals.add(e);
             return Optional.empty();
         }

@@ -1,10 +1,14 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
+import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Reads H2. */
@@ -55,6 +59,39 @@ final class H2SourceDialect implements SourceDialect {
             case "TIMESTAMP WITH TIME ZONE" -> ValueKind.TIMESTAMP_WITH_ZONE;
             default -> ValueKind.TEXT;
         };
+    }
+
+    @Override
+    public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        ResultType type = type(columns, column);
+        String text = "CHAR_LENGTH(" + asText(expression) + ")";
+        String sql =
+                switch (columns.getColumnType(column)) {
+                    case Types.ARRAY -> text + " + CARDINALITY(" + expression + ") * " + ColumnSize.ELEMENT_BYTES;
+                    case Types.VARCHAR, Types.CLOB -> "CHAR_LENGTH(" + expression + ")";
+                    default -> type.kind() == ValueKind.BYTES ? "OCTET_LENGTH(" + expression + ")" : text;
+                };
+        return new ColumnSize(ColumnSize.declaredBytes(columns, column, type), sql);
+    }
+
+    @Override
+    public Transfer transfer(Connection connection) throws SQLException {
+        return connection.unwrap(JdbcConnection.class).getSession().isRemote() ? Transfer.BATCHES : Transfer.IN_PROCESS;
+    }
+
+    @Override
+    public String rowIdQuery() {
+        return "SELECT '_ROWID_' FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ?"
+                + " AND TABLE_TYPE = 'BASE TABLE' AND STORAGE_TYPE = 'CACHED'";
+    }
+
+    /** H2 collects a result on the heap unless it is lazy. A lazy result is consistent only within a snapshot. */
+    @Override
+    public void isolate(Connection connection, int isolation) throws SQLException {
+        connection.setTransactionIsolation(isolation);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET LAZY_QUERY_EXECUTION " + (needsTransaction(isolation) ? 1 : 0));
+        }
     }
 
     @Override

@@ -1,10 +1,16 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.TimeText;
 import dev.millrace.connector.values.ValueException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.LocalTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** Converts values of columns that also accept other values than their type's. Those are returned unchanged. */
@@ -12,10 +18,30 @@ final class LooseValues {
 
     private static final Pattern TIME_OF_DAY = Pattern.compile("([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,9})?)?");
 
+    private static final char REPLACEMENT = 0xFFFD;
+
     private LooseValues() {}
 
     static Object bool(long number) {
         return number == 0 || number == 1 ? (Object) (number == 1) : (Object) number;
+    }
+
+    /** Returns a decimal; the text of NaN, an infinity, or a number with more digits than any target holds. */
+    static Object decimal(Object number) {
+        try {
+            return Numbers.toDecimal(number);
+        } catch (ValueException e) {
+            return number;
+        }
+    }
+
+    /** Returns the text that a driver has decoded from a column, or the column's bytes if they are no UTF-8. */
+    static Object text(String decoded, ResultSet row, int column) throws SQLException {
+        if (decoded.indexOf(REPLACEMENT) < 0) {
+            return decoded;
+        }
+        byte[] bytes = row.getBytes(column);
+        return Arrays.equals(bytes, decoded.getBytes(UTF_8)) ? decoded : bytes;
     }
 
     /** Returns a date, or a timestamp with or without an offset. */

@@ -1,13 +1,27 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.DateTimeException;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads PostgreSQL. */
 final class PostgresSourceDialect implements SourceDialect {
 
     private static final int SCALE_MAX = 1000;
+
+    /** Types whose text is short, though the driver reports no length. */
+    private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
 
     @Override
     public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
@@ -40,9 +54,70 @@ final class PostgresSourceDialect implements SourceDialect {
         };
     }
 
+    /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
     @Override
-    public boolean streamsInTransactionOnly() {
+    public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
+        if (!kind.isDated()) {
+            Object value = SourceDialect.super.read(row, column, kind);
+            return LocalTime.MAX.equals(value) || OffsetTime.MAX.equals(value) ? row.getString(column) : value;
+        }
+        try {
+            if (!(SourceDialect.super.read(row, column, kind) instanceof Temporal time)) {
+                return null;
+            }
+            return switch (time.get(ChronoField.YEAR)) {
+                case Year.MAX_VALUE -> SpecialDate.INFINITY;
+                case Year.MIN_VALUE -> SpecialDate.NEGATIVE_INFINITY;
+                default -> time;
+            };
+        } catch (DateTimeException e) {
+            return row.getString(column);
+        }
+    }
+
+    /** The text of an array that does not begin at 1 has its bounds in front. */
+    @Override
+    public @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
+        String text = row.getString(column);
+        return text == null || text.startsWith("[") ? text : SourceDialect.super.readArray(row, column, type);
+    }
+
+    /** The length of text and bytes is in their header. {@code pg_column_size} is of no use: it is the compressed size. */
+    @Override
+    public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        String name = columns.getColumnTypeName(column);
+        ResultType type = type(columns, column);
+        String sql = "octet_length(" + (name.equals("bytea") || name.equals("bpchar") ? expression : asText(expression))
+                + ")";
+        return new ColumnSize(
+                SHORT_TYPES.contains(name) ? ColumnSize.SHORT_BYTES : ColumnSize.declaredBytes(columns, column, type),
+                type.array()
+                        ? sql + " + CAST(cardinality(" + expression + ") AS bigint) * " + ColumnSize.ELEMENT_BYTES
+                        : sql);
+    }
+
+    /** The driver's {@code adaptiveFetch} guesses from earlier rows, and its {@code maxResultBuffer} ends the connection. */
+    @Override
+    public Transfer transfer(Connection connection) {
+        return Transfer.PADDED_BATCHES;
+    }
+
+    /** The isolation may stay as it is: one statement reads the rows. */
+    @Override
+    public void isolate(Connection connection, int isolation) throws SQLException {
+        connection.setReadOnly(true);
+    }
+
+    /** Outside a transaction, the driver loads a whole result. */
+    @Override
+    public boolean needsTransaction(int isolation) {
         return true;
+    }
+
+    /** The planner expects a thousand rows of padding for each row, and would compile each statement. */
+    @Override
+    public List<String> setUpSnapshot() {
+        return List.of("SELECT set_config('jit', 'off', true) WHERE current_setting('jit', true) = 'on'");
     }
 
     @Override

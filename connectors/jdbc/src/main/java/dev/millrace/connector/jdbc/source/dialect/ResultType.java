@@ -36,8 +36,7 @@ public record ResultType(ValueKind kind, int precision, int scale, boolean array
     }
 
     public boolean isDated() {
-        return !array
-                && (kind == ValueKind.TIMESTAMP || kind == ValueKind.TIMESTAMP_WITH_ZONE || kind == ValueKind.DATE);
+        return !array && kind.isDated();
     }
 
     public boolean isWholeNumber() {

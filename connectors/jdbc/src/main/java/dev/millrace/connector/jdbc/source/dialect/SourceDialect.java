@@ -4,16 +4,20 @@ import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
 import dev.millrace.connector.jdbc.sql.SqliteDialect;
-import java.math.BigDecimal;
+import java.sql.Array;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +70,63 @@ public interface SourceDialect {
     }
 
     private static @Nullable Object decimal(@Nullable String text) {
-        return text == null || text.equals("NaN") || text.endsWith("Infinity") ? text : new BigDecimal(text);
+        return text == null ? null : LooseValues.decimal(text);
+    }
+
+    /** Returns a list; or the database's text for an array with several dimensions or with an element of another type. */
+    default @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
+        Array array = row.getArray(column);
+        if (array == null) {
+            return null;
+        }
+        int valueColumn = 2;
+        try (ResultSet elements = array.getResultSet()) {
+            if (elements.getMetaData().getColumnType(valueColumn) == Types.ARRAY) {
+                return row.getString(column);
+            }
+            List<@Nullable Object> list = new ArrayList<>();
+            while (elements.next()) {
+                Object element = read(elements, valueColumn, type.kind());
+                if (element != null && !type.holds(element)) {
+                    return row.getString(column);
+                }
+                list.add(element);
+            }
+            return list;
+        }
+    }
+
+    /** Returns SQL that selects a column in the form that {@link #read} needs. Not for {@link Transfer#IN_PROCESS}. */
+    default String selected(String expression, ResultType type) {
+        return expression;
+    }
+
+    /** Returns the size of a result's column, whose SQL is the expression. */
+    ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException;
+
+    Transfer transfer(Connection connection) throws SQLException;
+
+    /** Makes the driver hold at most this many rows of the statement's result. */
+    default void limitFetches(Statement statement, int rows) throws SQLException {
+        statement.setFetchSize(rows);
+    }
+
+    /** Returns a user's query in a form that keeps its order as a subquery. */
+    default String ordered(String query) {
+        return query;
+    }
+
+    /**
+     * Returns a query for the name of the hidden column that identifies the rows of a table, if the database would sort whole rows
+     * on this JVM's heap; else null. The parameters are schema and table.
+     */
+    default @Nullable String rowIdQuery() {
+        return null;
+    }
+
+    /** Returns whether {@link #read} can return {@link SpecialDate#ZERO}. */
+    default boolean hasZeroDates() {
+        return false;
     }
 
     /** Returns SQL for a value as text that the database reads back without loss. */
@@ -99,9 +159,19 @@ public interface SourceDialect {
         return true;
     }
 
-    /** Returns whether the driver loads a whole result into memory outside a transaction. */
-    default boolean streamsInTransactionOnly() {
-        return false;
+    /** Prepares a connection for statements with this isolation. Rows are read with REPEATABLE READ. */
+    default void isolate(Connection connection, int isolation) throws SQLException {
+        connection.setTransactionIsolation(isolation);
+    }
+
+    /** Returns whether statements with this isolation run in a transaction. */
+    default boolean needsTransaction(int isolation) {
+        return isolation == Connection.TRANSACTION_REPEATABLE_READ;
+    }
+
+    /** Returns statements that begin each transaction that reads rows. */
+    default List<String> setUpSnapshot() {
+        return List.of();
     }
 
     /** Returns whether the isolation level READ UNCOMMITTED shows the rows of open transactions. */

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -22,6 +23,10 @@ final class SqliteSourceDialect implements SourceDialect {
     /** As seconds this is the year 5138, as milliseconds 1973. */
     private static final long SECONDS_MAX = 100_000_000_000L;
 
+    /** The first and the last moment of SQLite's date functions. */
+    private static final double MILLIS_MIN = -210_866_760_000_000.0;
+
+    private static final double MILLIS_MAX = 253_402_300_799_999.0;
     private static final double JULIAN_DAY_MAX = 5_373_484.5;
     private static final double JULIAN_DAY_OF_1970 = 2_440_587.5;
     private static final DateTimeFormatter SORTABLE =
@@ -58,13 +63,13 @@ final class SqliteSourceDialect implements SourceDialect {
         if (stored == null || stored instanceof byte[]) {
             return stored;
         }
+        if (stored instanceof String text && LooseValues.text(text, row, column) instanceof byte[] bytes) {
+            return bytes;
+        }
         Object value = stored instanceof Integer number ? (Object) number.longValue() : stored;
         return switch (kind) {
             case BOOLEAN -> value instanceof Long number ? LooseValues.bool(number) : value;
-            case DECIMAL ->
-                value instanceof Number number && Double.isFinite(number.doubleValue())
-                        ? new BigDecimal(number.toString())
-                        : value;
+            case DECIMAL -> value instanceof Number ? LooseValues.decimal(value) : value;
             case TEXT, JSON -> value.toString();
             case TIME -> value instanceof String text ? LooseValues.time(text) : value;
             case DATE, TIMESTAMP -> dated(value, kind);
@@ -73,18 +78,43 @@ final class SqliteSourceDialect implements SourceDialect {
     }
 
     private static Object dated(Object value, ValueKind kind) {
-        Object moment = value instanceof Number number
-                ? instant(number).atOffset(ZoneOffset.UTC)
-                : LooseValues.dated(value.toString());
+        Object moment = value instanceof Number number ? timestamp(number) : LooseValues.dated(value.toString());
         return kind == ValueKind.TIMESTAMP && moment instanceof LocalDate date ? date.atStartOfDay() : moment;
     }
 
-    private static Instant instant(Number number) {
+    /** Returns a number unchanged if SQLite has no date for it. */
+    private static Object timestamp(Number number) {
         double value = number.doubleValue();
         if (number instanceof Double && value >= 0 && value < JULIAN_DAY_MAX) {
-            return Instant.ofEpochMilli(Math.round((value - JULIAN_DAY_OF_1970) * TimeUnit.DAYS.toMillis(1)));
+            long millis = Math.round((value - JULIAN_DAY_OF_1970) * TimeUnit.DAYS.toMillis(1));
+            return Instant.ofEpochMilli(millis).atOffset(ZoneOffset.UTC);
         }
-        return Instant.ofEpochMilli(Math.round(Math.abs(value) > (double) SECONDS_MAX ? value : value * 1000));
+        if (value < MILLIS_MIN || value > MILLIS_MAX || !(LooseValues.decimal(number) instanceof BigDecimal count)) {
+            return number;
+        }
+        BigDecimal seconds = Math.abs(value) > (double) SECONDS_MAX ? count.movePointLeft(3) : count;
+        long nanos = seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue();
+        return Instant.ofEpochSecond(seconds.longValue(), nanos).atOffset(ZoneOffset.UTC);
+    }
+
+    @Override
+    public ColumnSize size(ResultSetMetaData columns, int column, String expression) {
+        return new ColumnSize(ColumnSize.UNLIMITED, "octet_length(" + expression + ")");
+    }
+
+    @Override
+    public Transfer transfer(Connection connection) {
+        return Transfer.IN_PROCESS;
+    }
+
+    /** Each statement has a snapshot. */
+    @Override
+    public void isolate(Connection connection, int isolation) {}
+
+    /** The connection's transactions take the lock for writing. */
+    @Override
+    public boolean needsTransaction(int isolation) {
+        return false;
     }
 
     @Override

@@ -46,6 +46,12 @@ public enum ValueKind {
 
     /** SQLite has moments with and without a zone in one column. */
     boolean includes(Object value) {
-        return javaClass.isInstance(value) || (this == TIMESTAMP && value instanceof OffsetDateTime);
+        return javaClass.isInstance(value)
+                || (this == TIMESTAMP && value instanceof OffsetDateTime)
+                || (value instanceof SpecialDate && isDated());
+    }
+
+    boolean isDated() {
+        return this == DATE || this == TIMESTAMP || this == TIMESTAMP_WITH_ZONE;
     }
 }

@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc.source.query;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Range;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,14 +12,25 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the statements that read a relation by its key. The key's values are the last columns of a result.
+ * Writes the statements that read a relation by its key. The key's values follow the row's in a result.
  *
  * @param filter a condition for all rows, or null
  */
 public record KeysetQueries(Relation relation, @Nullable String filter, List<KeyColumn> key, SourceDialect dialect) {
 
-    Sql page(Range range, int limit) {
-        return select(rowAndKey(), conditions(range)).plus(orderBy("", limit));
+    /** Rows up to this size are sorted whole. */
+    private static final int SORTED_ROW_BYTES_MAX = 2 << 10;
+
+    Sql page(Selection selection, Range range, int limit) {
+        Sql rows = from(conditions(range)).plus(orderBy("", limit));
+        if (relation.rowId() != null && selection.rowBytesMax() > SORTED_ROW_BYTES_MAX && !sortsByPrimaryKey()) {
+            String rowId = Relation.ALIAS + "." + relation.rowId();
+            rows = Sql.of(" FROM (SELECT " + rowId + " AS id")
+                    .plus(rows)
+                    .plus(") sorted LEFT JOIN " + relation.sql() + " " + Relation.ALIAS + " ON " + rowId
+                            + " = sorted.id");
+        }
+        return selection.select(keyValues(), rows);
     }
 
     Sql keys(Range range, int limit) {
@@ -29,42 +42,58 @@ public record KeysetQueries(Relation relation, @Nullable String filter, List<Key
     }
 
     Sql count(Range range) {
-        return select("COUNT(*)", conditions(range));
+        return select(List.of("COUNT(*)"), conditions(range));
     }
 
-    Sql group(Key of) {
-        if (key.isEmpty() && filter == null && relation.table() == null) {
-            return Sql.of(relation.sql()); // As a subquery it could lose its ORDER BY.
+    Sql group(Selection selection, Key of) {
+        boolean isWholeQuery = key.isEmpty() && filter == null && relation.table() == null;
+        return selection.select(
+                keyValues(),
+                isWholeQuery ? Sql.of(Relation.from(null, dialect.ordered(relation.sql()))) : from(conditions(of)));
+    }
+
+    /** Returns the statement for the size of a group's widest row. */
+    Sql widest(Selection selection, Key of) {
+        return select(List.of("MAX(" + selection.size() + ")"), conditions(of));
+    }
+
+    /** Reads the key of a result's current row. */
+    Key readKey(ResultSet row, int columnsBefore) throws SQLException {
+        Object[] values = new Object[key.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = key.get(i).read(row, columnsBefore + i + 1);
         }
-        return select(
-                rowAndKey(),
-                IntStream.range(0, key.size())
-                        .mapToObj(i -> compare(of, i, "="))
-                        .toList());
+        return Key.of(values);
     }
 
-    private Sql select(String columns, List<Sql> conditions) {
-        Sql sql = Sql.of("SELECT " + columns + relation.from() + " WHERE " + (filter == null ? "1 = 1" : filter));
+    private boolean sortsByPrimaryKey() {
+        return key.stream().map(KeyColumn::name).toList().equals(relation.primaryKey());
+    }
+
+    private Sql select(List<String> values, List<Sql> conditions) {
+        return Sql.of("SELECT " + String.join(", ", values)).plus(from(conditions));
+    }
+
+    private Sql from(List<Sql> conditions) {
+        Sql sql = Sql.of(relation.from() + " WHERE " + (filter == null ? "1 = 1" : filter));
         for (Sql condition : conditions) {
             sql = sql.plus(" AND ").plus(condition);
         }
         return sql;
     }
 
-    private String rowAndKey() {
-        return Relation.ALIAS + ".*" + (key.isEmpty() ? "" : ", " + keyValues());
-    }
-
-    private String keyValues() {
-        return IntStream.range(0, key.size())
-                .mapToObj(i -> key.get(i).selected(dialect) + " AS millrace_key_" + i)
-                .collect(Collectors.joining(", "));
+    private List<String> keyValues() {
+        return key.stream().map(column -> column.selected(dialect)).toList();
     }
 
     private String orderBy(String direction, int limit) {
         return key.stream()
                 .map(column -> column.expression() + direction)
                 .collect(Collectors.joining(", ", " ORDER BY ", " LIMIT " + limit));
+    }
+
+    private List<Sql> conditions(Key of) {
+        return IntStream.range(0, key.size()).mapToObj(i -> compare(of, i, "=")).toList();
     }
 
     private List<Sql> conditions(Range range) {

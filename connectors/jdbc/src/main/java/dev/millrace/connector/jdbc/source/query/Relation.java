@@ -1,10 +1,13 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param primaryKey its columns in order; empty if there is none
  * @param enums columns that sort by position and may compare as text, and so can't divide rows into pages
  * @param parents the tables that its foreign keys refer to
+ * @param rowId see {@link SourceDialect#rowIdQuery}
  */
 public record Relation(
         @Nullable TableName table,
@@ -25,7 +29,8 @@ public record Relation(
         List<ResultColumn> columns,
         List<String> primaryKey,
         Set<String> enums,
-        Set<TableName> parents) {
+        Set<TableName> parents,
+        @Nullable String rowId) {
 
     /** The relation's name in statements. */
     public static final String ALIAS = "t";
@@ -48,7 +53,7 @@ public record Relation(
         List<String> names = columns.stream().map(ResultColumn::name).toList();
         String found = Catalog.match(name, names);
         if (found == null) {
-            found = Catalog.match(name.substring(name.lastIndexOf('.') + 1), names);
+            found = Catalog.match(unqualified(name), names);
         }
         if (found == null) {
             throw new SettingException(
@@ -57,15 +62,22 @@ public record Relation(
         return columns.get(names.indexOf(found));
     }
 
+    /** Returns a column's name without that of its table. */
+    public static String unqualified(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
     public boolean canSortBy(ResultColumn column) {
         return KeyColumn.supports(column.type()) && !enums.contains(column.name());
     }
 
-    Set<String> requiredColumns() {
-        return columns.stream()
+    /** Describes the first columns of a result with the relation's rows. */
+    List<ResultColumn> describe(ResultSetMetaData result, int count, SourceDialect dialect) throws SQLException {
+        Set<String> required = columns.stream()
                 .filter(column -> !column.optional())
                 .map(ResultColumn::name)
                 .collect(Collectors.toSet());
+        return ResultColumn.of(result, count, required, dialect);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
@@ -8,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,7 +55,8 @@ public record Relations(Session session, Dialect dialect) {
     }
 
     public Relation ofQuery(String query) {
-        return new Relation(null, query, columns(Relation.from(null, query), Set.of()), List.of(), Set.of(), Set.of());
+        return new Relation(
+                null, query, columns(Relation.from(null, query), Set.of()), List.of(), Set.of(), Set.of(), null);
     }
 
     public Relation ofTable(TableName table) {
@@ -79,7 +82,36 @@ public record Relations(Session session, Dialect dialect) {
         });
         required.addAll(primaryKey);
         String sql = dialect.quote(table);
-        return new Relation(table, sql, columns(Relation.from(table, sql), required), primaryKey, enums, parents);
+        return new Relation(
+                table, sql, columns(Relation.from(table, sql), required), primaryKey, enums, parents, rowId(table));
+    }
+
+    private @Nullable String rowId(TableName table) {
+        String query = session.dialect().rowIdQuery();
+        List<String> names = query == null
+                ? List.of()
+                : session.query(new Sql(query, List.copyOf(table.parts())), Session.each(row -> row.getString(1)));
+        return names.isEmpty() ? null : names.get(0);
+    }
+
+    /** Selects the columns that a relation has at present. */
+    Selection select(Connection connection, Relation relation, long fetchBytes) throws SQLException {
+        SourceDialect reading = session.dialect();
+        List<Selection.Column> columns = session.execute(connection, noRows(relation.from()), 1, rows -> {
+            ResultSetMetaData result = rows.getMetaData();
+            List<Selection.Column> found = new ArrayList<>();
+            for (ResultColumn column : relation.describe(result, result.getColumnCount(), reading)) {
+                String sql = Relation.ALIAS + "." + dialect.quote(column.name());
+                found.add(new Selection.Column(
+                        column, reading.selected(sql, column.type()), reading.size(result, found.size() + 1, sql)));
+            }
+            return found;
+        });
+        return Selection.of(columns, reading.transfer(connection), fetchBytes);
+    }
+
+    private static Sql noRows(String from) {
+        return Sql.of("SELECT *" + from + " WHERE 1 = 0");
     }
 
     /** Returns whether a row fulfils the condition. */
@@ -90,7 +122,7 @@ public record Relations(Session session, Dialect dialect) {
 
     private List<ResultColumn> columns(String from, Set<String> required) {
         return session.query(
-                Sql.of("SELECT *" + from + " WHERE 1 = 0"),
+                noRows(from),
                 rows -> ResultColumn.of(
                         rows.getMetaData(), rows.getMetaData().getColumnCount(), required, session.dialect()));
     }

@@ -16,15 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the queries of one task, each in a transaction of its own. They bypass Jdbi's parser, which would take parts of a user's
+ * Runs the queries of one task in short transactions. They bypass Jdbi's parser, which would take parts of a user's
  * query for parameters. Reading thread only, but for {@link #cancel}.
  */
 public final class Session {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
-    /** Few rows are fetched until their size is known. */
-    static final int FIRST_FETCH_ROWS = 16;
+    /** For results of keys and other short values. */
+    private static final int FETCH_ROWS = 256;
+
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
 
     interface ResultReader<T> {
         T read(ResultSet rows) throws SQLException;
@@ -88,30 +92,40 @@ public final class Session {
     }
 
     <T> T query(Sql sql, int isolation, ResultReader<T> reader) {
+        return run(isolation, connection -> execute(connection, sql, FETCH_ROWS, reader));
+    }
+
+    /** Runs statements that see the same columns and rows, as far as the database can ensure that. */
+    <T> T inSnapshot(Work<T> work) {
+        return run(Connection.TRANSACTION_REPEATABLE_READ, connection -> {
+            for (String sql : dialect.setUpSnapshot()) {
+                execute(connection, Sql.of(sql), FETCH_ROWS, ResultSet::next);
+            }
+            return work.run(connection);
+        });
+    }
+
+    private <T> T run(int isolation, Work<T> work) {
         return database.call(handle -> {
             Connection connection = handle.getConnection();
             if (connection != prepared) {
                 dialect.setUp().forEach(handle::execute);
                 prepared = connection;
             }
-            if (dialect.showsUncommittedRows()) {
-                connection.setTransactionIsolation(isolation);
-            }
-            if (!dialect.streamsInTransactionOnly()) {
-                return execute(connection, sql, reader);
-            }
-            connection.setReadOnly(true);
-            return handle.inTransaction(transaction -> execute(connection, sql, reader));
+            dialect.isolate(connection, isolation);
+            return dialect.needsTransaction(isolation)
+                    ? handle.inTransaction(transaction -> work.run(connection))
+                    : work.run(connection);
         });
     }
 
-    private <T> T execute(Connection connection, Sql sql, ResultReader<T> reader) throws SQLException {
+    <T> T execute(Connection connection, Sql sql, int fetchRows, ResultReader<T> reader) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
             running = statement;
             // PostgreSQL refuses a cached statement once its table has other columns.
             statement.setPoolable(false);
             statement.setQueryTimeout(timeoutSeconds);
-            statement.setFetchSize(FIRST_FETCH_ROWS);
+            dialect.limitFetches(statement, fetchRows);
             for (int i = 0; i < sql.parameters().size(); i++) {
                 statement.setObject(i + 1, sql.parameters().get(i));
             }

@@ -1,6 +1,11 @@
 package dev.millrace.connector.jdbc.source.row;
 
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -9,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The schema of a field, with the conversion of the database's values to it.
  *
- * @param conversion takes values that are not null
+ * @param conversion takes values that are not null, and returns an equal value or an {@link Inexact}
  */
 record FieldType(SchemaBuilder schema, UnaryOperator<Object> conversion) {
 
@@ -21,18 +26,42 @@ record FieldType(SchemaBuilder schema, UnaryOperator<Object> conversion) {
         return new FieldType(schema, value -> conversion.apply(from.cast(value)));
     }
 
+    /** Returns a type that changes no value. */
+    static FieldType exact(LogicalType type) {
+        SchemaBuilder schema = type.builder();
+        return new FieldType(schema, value -> {
+            try {
+                return Objects.requireNonNull(ConnectValues.toConnect(schema, value));
+            } catch (ValueException e) {
+                return Inexact.UNFIT;
+            }
+        });
+    }
+
     @Nullable
     Object convert(@Nullable Object value) {
         return value == null ? null : conversion.apply(value);
     }
 
-    /** Returns this type for values that need another conversion first. */
-    FieldType after(UnaryOperator<Object> first) {
-        return new FieldType(schema, value -> conversion.apply(first.apply(value)));
+    FieldType asArray() {
+        return new FieldType(
+                SchemaBuilder.array(schema.optional().build()), elements -> convertAll((List<?>) elements));
     }
 
-    FieldType asArray() {
-        return new FieldType(SchemaBuilder.array(schema.optional().build()), elements -> ((List<?>) elements)
-                .stream().map(this::convert).toList());
+    private Object convertAll(List<?> elements) {
+        List<@Nullable Object> converted = new ArrayList<>(elements.size());
+        Loss loss = null;
+        for (Object element : elements) {
+            Object value = convert(element);
+            if (value instanceof Inexact inexact) {
+                loss = inexact.loss();
+                if (loss == null) {
+                    return inexact;
+                }
+                value = inexact.nearest();
+            }
+            converted.add(value);
+        }
+        return loss == null ? converted : new Inexact(converted, loss);
     }
 }

@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Decimal;
@@ -31,7 +33,7 @@ public enum NumericMapping {
                     case BEST_FIT_EAGER_DOUBLE -> column.scale() > 0;
                 };
         if (isDouble) {
-            return of(SchemaBuilder.float64(), BigDecimal::doubleValue);
+            return of(SchemaBuilder.float64(), NumericMapping::toDouble);
         }
         if (this == BEST_FIT_OR_STRING) {
             return of(SchemaBuilder.string(), BigDecimal::toPlainString);
@@ -41,6 +43,18 @@ public enum NumericMapping {
             decimal.parameter("connect.decimal.precision", String.valueOf(column.precision())); // For Avro.
         }
         return of(decimal, value -> value.setScale(column.scale()));
+    }
+
+    private static Object toDouble(BigDecimal decimal) {
+        double nearest = decimal.doubleValue();
+        boolean isNormal = Double.isFinite(nearest) && Math.abs(nearest) >= Double.MIN_NORMAL;
+        try {
+            boolean isEqual = (isNormal && decimal.precision() <= FLOAT64_DIGITS)
+                    || Numbers.toDecimal(nearest).compareTo(decimal) == 0;
+            return isEqual ? (Object) nearest : new Inexact(nearest, Loss.ROUNDING);
+        } catch (ValueException e) {
+            return Inexact.UNFIT;
+        }
     }
 
     private static FieldType wholeNumber(int digits) {

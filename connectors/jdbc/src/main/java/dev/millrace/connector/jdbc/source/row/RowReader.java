@@ -2,12 +2,10 @@ package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.Printable;
-import java.sql.Array;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,117 +21,139 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the rows of one table or query as structs. A value that its column's type can't hold is neither changed nor dropped:
- * its struct has a schema with another type for the field.
+ * Reads the rows of one table or query as structs, and warns once of each column whose values its field can't hold. The field then
+ * has the nearest value, if its type has one and the column is no key. Otherwise the value arrives unchanged, in a struct whose
+ * schema has another type for the field.
  */
 public final class RowReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowReader.class);
     private static final int SHAPES_MAX = 64;
 
-    /** The column with the values in the result of an array. */
-    private static final int ELEMENT = 2;
+    private record Slot(ResultColumn column, TypeMapping mapping) {}
 
-    private record Shape(List<ResultColumn> columns, List<FieldType> types, Schema schema) {}
+    private record Shape(List<Slot> slots, List<FieldType> types, Schema schema) {}
 
-    private final @Nullable String table;
-    private final Set<String> required;
+    /** @param loss null for a value that no value of the field comes near */
+    private record Warning(String column, @Nullable Loss loss) {}
+
+    private final @Nullable TableName table;
+    private final Set<String> keyColumns;
     private final SourceDialect dialect;
     private final TypeMapping mapping;
 
     /** Converters cache their work by the identity of a schema. */
-    private final Map<List<ResultColumn>, Shape> shapes = new HashMap<>();
+    private final Map<List<Slot>, Shape> shapes = new HashMap<>();
 
-    private final Set<String> reported = new HashSet<>();
+    private final Set<Warning> warnings = new HashSet<>();
     private Shape declared =
             new Shape(List.of(), List.of(), SchemaBuilder.struct().build());
 
     /**
      * Creates the reader.
      *
-     * @param table the name of the schemas; null for a query
-     * @param required the columns that are NOT NULL
+     * @param table null for a query
+     * @param keyColumns tell rows apart, so a changed value could merge two rows in a target
      */
-    public RowReader(@Nullable String table, Set<String> required, SourceDialect dialect, TypeMapping mapping) {
+    public RowReader(@Nullable TableName table, Set<String> keyColumns, SourceDialect dialect, TypeMapping mapping) {
         this.table = table;
-        this.required = required;
+        this.keyColumns = keyColumns;
         this.dialect = dialect;
         this.mapping = mapping;
     }
 
-    /** Prepares to read the first columns of a result. The table may have been altered since the last one. */
-    public void begin(ResultSetMetaData result, int columnCount) throws SQLException {
-        declared = shape(ResultColumn.of(result, columnCount, required, dialect));
+    /** Prepares to read a result that begins with these columns. The table may have been altered since the last one. */
+    public void begin(List<ResultColumn> columns) {
+        declared = shape(columns.stream()
+                .map(column -> new Slot(turnsZeroIntoNull(column) ? column.holding(null) : column, mapping))
+                .toList());
+    }
+
+    private boolean turnsZeroIntoNull(ResultColumn column) {
+        return dialect.hasZeroDates()
+                && column.type().isDated()
+                && !mapping.keepsTimes()
+                && !keyColumns.contains(column.name());
     }
 
     /** Reads the current row. */
     public Struct read(ResultSet row) throws SQLException {
         Shape shape = declared;
-        @Nullable Object[] values = new Object[shape.columns().size()];
+        @Nullable Object[] values = new Object[shape.slots().size()];
         for (int i = 0; i < values.length; i++) {
-            ResultColumn column = shape.columns().get(i);
+            ResultColumn column = shape.slots().get(i).column();
             ResultType type = column.type();
-            values[i] = type.array() ? array(row, i + 1, type) : dialect.read(row, i + 1, type.kind());
-            if (!column.holds(values[i])) {
-                shape = replace(shape, i, column.holding(values[i]));
+            Object value = type.array() ? dialect.readArray(row, i + 1, type) : dialect.read(row, i + 1, type.kind());
+            if (!column.holds(value)) {
+                warn(column, null);
+                column = column.holding(value);
+                shape = replace(shape, i, new Slot(column, mapping));
             }
+            Object converted = shape.types().get(i).convert(value);
+            if (converted instanceof Inexact inexact) {
+                warn(column, inexact.loss());
+                if (inexact.loss() != null && !keyColumns.contains(column.name())) {
+                    converted = inexact.nearest();
+                } else {
+                    shape = replace(shape, i, new Slot(column, mapping.exact()));
+                    converted = shape.types().get(i).convert(value);
+                }
+            }
+            if (converted instanceof Inexact) {
+                converted = row.getString(i + 1);
+                shape = replace(shape, i, new Slot(column.holding(converted), mapping));
+            }
+            values[i] = converted;
         }
         Struct struct = new Struct(shape.schema());
         for (Field field : shape.schema().fields()) {
-            struct.put(field, shape.types().get(field.index()).convert(values[field.index()]));
+            struct.put(field, values[field.index()]);
         }
         return struct;
     }
 
-    /** Returns a list; or the database's text for an array with several dimensions or with an element of another type. */
-    private @Nullable Object array(ResultSet row, int column, ResultType type) throws SQLException {
-        Array array = row.getArray(column);
-        if (array == null) {
-            return null;
+    private void warn(ResultColumn column, @Nullable Loss loss) {
+        if (!warnings.add(new Warning(column.name(), loss))) {
+            return;
         }
-        try (ResultSet elements = array.getResultSet()) {
-            if (elements.getMetaData().getColumnType(ELEMENT) == Types.ARRAY) {
-                return row.getString(column);
-            }
-            List<@Nullable Object> list = new ArrayList<>();
-            while (elements.next()) {
-                Object element = dialect.read(elements, ELEMENT, type.kind());
-                if (element != null && !type.holds(element)) {
-                    return row.getString(column);
-                }
-                list.add(element);
-            }
-            return list;
-        }
-    }
-
-    private Shape replace(Shape shape, int index, ResultColumn column) {
-        if (reported.add(column.name())) {
+        String name = Printable.line(column.name()) + " of " + (table == null ? "the query" : "table " + table);
+        if (loss == null) {
             LOG.warn(
-                    "A value does not fit its column's type, so its record has another schema: table={} column={}",
-                    table == null ? "query" : Printable.line(table),
-                    Printable.line(column.name()));
+                    "Column {} has values that its field can't hold, so their records have another type for it; convert the"
+                            + " column in a query if all records need one schema",
+                    name);
+        } else if (keyColumns.contains(column.name())) {
+            LOG.warn(
+                    "Key column {} has values that its field would change, so their records have another type for it; {}",
+                    name,
+                    loss.remedy);
+        } else {
+            LOG.warn("Column {} {}; {}", name, loss.effect, loss.remedy);
         }
-        List<ResultColumn> columns = new ArrayList<>(shape.columns());
-        columns.set(index, column);
-        return shape(columns);
     }
 
-    private Shape shape(List<ResultColumn> columns) {
+    private Shape replace(Shape shape, int index, Slot slot) {
+        List<Slot> slots = new ArrayList<>(shape.slots());
+        slots.set(index, slot);
+        return shape(slots);
+    }
+
+    private Shape shape(List<Slot> slots) {
         if (shapes.size() > SHAPES_MAX) {
             shapes.clear();
         }
-        return shapes.computeIfAbsent(columns, this::newShape);
+        return shapes.computeIfAbsent(slots, this::newShape);
     }
 
-    private Shape newShape(List<ResultColumn> columns) {
-        SchemaBuilder struct = SchemaBuilder.struct().name(table);
+    private Shape newShape(List<Slot> slots) {
+        SchemaBuilder struct = SchemaBuilder.struct().name(table == null ? null : table.table());
         List<FieldType> types = new ArrayList<>();
-        for (ResultColumn column : columns) {
-            FieldType type = mapping.fieldType(column.type());
+        for (Slot slot : slots) {
+            ResultColumn column = slot.column();
+            FieldType type = slot.mapping().fieldType(column.type());
             types.add(type);
             struct.field(column.name(), (column.optional() ? type.schema().optional() : type.schema()).build());
         }
-        return new Shape(columns, types, struct.build());
+        return new Shape(slots, types, struct.build());
     }
 }

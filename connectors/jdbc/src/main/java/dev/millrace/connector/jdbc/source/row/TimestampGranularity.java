@@ -1,17 +1,19 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Times;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.util.Date;
 import java.util.Locale;
+import java.util.function.Function;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Timestamp;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /** The values of {@code timestamp.granularity}: the field types of moments. */
 public enum TimestampGranularity {
@@ -21,44 +23,57 @@ public enum TimestampGranularity {
     MICROS_ISO_DATETIME_STRING,
     NANOS_LONG,
     NANOS_STRING,
-    NANOS_ISO_DATETIME_STRING;
+    NANOS_ISO_DATETIME_STRING,
+    /** Changes no date or time, and so also sets the types of times of day. */
+    EXACT;
 
+    static final int MILLIS = 3;
     private static final int MICROS = 6;
     private static final int NANOS = 9;
 
     /** Returns a type that converts instants. Debezium's names let sinks know the fields as moments. */
     FieldType fieldType() {
         return switch (this) {
-            case CONNECT_LOGICAL -> FieldType.of(Timestamp.builder(), Instant.class, Date::from);
-            case MICROS_LONG -> number(LogicalType.MICRO_TIMESTAMP, MICROS);
-            case NANOS_LONG -> number(LogicalType.NANO_TIMESTAMP, NANOS);
+            case CONNECT_LOGICAL -> cutting(Timestamp.builder(), MILLIS, TimestampGranularity::date);
+            case MICROS_LONG -> number(LogicalType.MICRO_TIMESTAMP);
+            case NANOS_LONG -> number(LogicalType.NANO_TIMESTAMP);
             case MICROS_STRING -> digits(MICROS);
             case NANOS_STRING -> digits(NANOS);
             case MICROS_ISO_DATETIME_STRING -> iso(MICROS);
             case NANOS_ISO_DATETIME_STRING -> iso(NANOS);
+            case EXACT -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
         };
     }
 
-    private static FieldType number(LogicalType type, int scale) {
-        return FieldType.of(type.builder(), Instant.class, instant -> {
-            BigInteger number = since1970(instant, scale);
-            if (number.bitLength() >= Long.SIZE) {
-                throw new ConnectException(
-                        "a moment is too far from 1970 for 64 bits; set timestamp.granularity=nanos_string");
-            }
-            return number.longValue();
+    private static FieldType cutting(SchemaBuilder schema, int scale, Function<Instant, Object> conversion) {
+        return FieldType.of(schema, Instant.class, instant -> {
+            Object converted = conversion.apply(instant);
+            return Times.fractionDigits(instant.get(ChronoField.NANO_OF_SECOND)) > scale
+                    ? Inexact.of(converted, Loss.FRACTION)
+                    : converted;
+        });
+    }
+
+    private static Object date(Instant instant) {
+        return Math.abs(instant.getEpochSecond()) < Long.MAX_VALUE / 1_000 ? Date.from(instant) : Inexact.UNFIT;
+    }
+
+    private static FieldType number(LogicalType type) {
+        return cutting(type.builder(), type.fractionDigits(), instant -> {
+            BigInteger number = since1970(instant, type.fractionDigits());
+            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : Inexact.UNFIT;
         });
     }
 
     private static FieldType digits(int scale) {
-        return FieldType.of(SchemaBuilder.string(), Instant.class, instant -> since1970(instant, scale)
+        return cutting(SchemaBuilder.string(), scale, instant -> since1970(instant, scale)
                 .toString());
     }
 
     private static FieldType iso(int scale) {
         DateTimeFormatter format =
                 new DateTimeFormatterBuilder().appendInstant(scale).toFormatter(Locale.ROOT);
-        return FieldType.of(LogicalType.ZONED_TIMESTAMP.builder(), Instant.class, format::format);
+        return cutting(LogicalType.ZONED_TIMESTAMP.builder(), scale, format::format);
     }
 
     private static BigInteger since1970(Instant instant, int scale) {

@@ -1,19 +1,24 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
+import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
 import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Times;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
-import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
 import java.util.Date;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the field type of a column.
@@ -22,10 +27,19 @@ import org.apache.kafka.connect.data.Time;
  */
 public record TypeMapping(NumericMapping numeric, TimestampGranularity granularity, ZoneId zone) {
 
-    /** These two stand for PostgreSQL's infinities, which its driver returns as the extreme years of java.time. */
+    /** These two stand in for PostgreSQL's infinities. */
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
 
     private static final Instant LAST = Instant.parse("9999-12-31T00:00:00Z");
+
+    /** Returns the mapping whose fields have no stand-ins for values. */
+    TypeMapping exact() {
+        return new TypeMapping(NumericMapping.NONE, TimestampGranularity.EXACT, zone);
+    }
+
+    boolean keepsTimes() {
+        return granularity == TimestampGranularity.EXACT;
+    }
 
     FieldType fieldType(ResultType column) {
         FieldType type =
@@ -41,39 +55,69 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                     case TEXT -> FieldType.unchanged(SchemaBuilder.string());
                     case JSON -> FieldType.unchanged(LogicalType.JSON.builder());
                     case BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
-                    case DATE ->
-                        FieldType.of(
-                                org.apache.kafka.connect.data.Date.builder(),
-                                LocalDate.class,
-                                date -> Date.from(instant(date.atStartOfDay(), ZoneOffset.UTC)));
-                    case TIME -> FieldType.of(Time.builder(), LocalTime.class, TypeMapping::timeOfDay);
+                    case DATE -> new FieldType(LogicalType.CONNECT_DATE.builder(), this::date);
+                    case TIME ->
+                        keepsTimes()
+                                ? FieldType.exact(LogicalType.ISO_TIME)
+                                : FieldType.of(Time.builder(), LocalTime.class, TypeMapping::timeOfDay);
                     case TIME_WITH_ZONE ->
-                        FieldType.of(
-                                Time.builder(),
-                                OffsetTime.class,
-                                time -> timeOfDay(time.withOffsetSameInstant(ZoneOffset.UTC)
-                                        .toLocalTime()));
-                    case TIMESTAMP, TIMESTAMP_WITH_ZONE ->
-                        granularity.fieldType().after(this::instant);
+                        keepsTimes()
+                                ? FieldType.exact(LogicalType.ZONED_TIME)
+                                : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
+                    case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
+                        FieldType instants = granularity.fieldType();
+                        yield new FieldType(instants.schema(), value -> timestamp(value, instants.conversion()));
+                    }
                 };
         return column.array() ? type.asArray() : type;
     }
 
-    private static Date timeOfDay(LocalTime time) {
-        return Date.from(time.atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC));
+    private Object date(Object value) {
+        if (value instanceof SpecialDate special) {
+            return standIn(special, instant -> Date.from((Instant) instant));
+        }
+        LocalDate date = (LocalDate) value;
+        return date.toEpochDay() == (int) date.toEpochDay()
+                ? Date.from(date.atStartOfDay().toInstant(ZoneOffset.UTC))
+                : Inexact.UNFIT;
     }
 
-    private Instant instant(Object moment) {
-        return moment instanceof OffsetDateTime zoned
-                ? instant(zoned.toLocalDateTime(), zoned.getOffset())
-                : instant((LocalDateTime) moment, zone);
+    private static Object timeOfDay(LocalTime time) {
+        Date millis = Date.from(time.atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC));
+        return Times.fractionDigits(time.get(ChronoField.NANO_OF_SECOND)) > TimestampGranularity.MILLIS
+                ? new Inexact(millis, Loss.FRACTION)
+                : millis;
     }
 
-    private static Instant instant(LocalDateTime time, ZoneId zone) {
-        return switch (time.getYear()) {
-            case Year.MIN_VALUE -> FIRST;
-            case Year.MAX_VALUE -> LAST;
-            default -> time.atZone(zone).toInstant();
+    private static Object timeOfDayInUtc(OffsetTime time) {
+        Object utc = timeOfDay(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime());
+        return time.getOffset().equals(ZoneOffset.UTC) ? utc : Inexact.of(utc, Loss.OFFSET);
+    }
+
+    private Object timestamp(Object value, UnaryOperator<Object> ofInstant) {
+        if (value instanceof OffsetDateTime zoned) {
+            return ofInstant.apply(zoned.toInstant());
+        }
+        if (value instanceof LocalDateTime local) {
+            ZonedDateTime zoned = local.atZone(zone);
+            Object converted = ofInstant.apply(zoned.toInstant());
+            return zoned.toLocalDateTime().equals(local) ? converted : changed(converted, Loss.SKIPPED_TIME);
+        }
+        if (keepsTimes() && value != SpecialDate.ZERO) {
+            return value == SpecialDate.INFINITY ? Times.INFINITY : Times.NEGATIVE_INFINITY;
+        }
+        return standIn((SpecialDate) value, ofInstant);
+    }
+
+    private Inexact standIn(SpecialDate special, UnaryOperator<Object> ofInstant) {
+        return switch (special) {
+            case INFINITY -> changed(ofInstant.apply(LAST), Loss.INFINITY);
+            case NEGATIVE_INFINITY -> changed(ofInstant.apply(FIRST), Loss.INFINITY);
+            case ZERO -> changed(null, Loss.ZERO_DATE);
         };
+    }
+
+    private Inexact changed(@Nullable Object converted, Loss loss) {
+        return keepsTimes() ? Inexact.UNFIT : Inexact.of(converted, loss);
     }
 }

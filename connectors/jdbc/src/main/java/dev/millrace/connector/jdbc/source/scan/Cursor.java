@@ -25,15 +25,17 @@ public final class Cursor {
 
     private final SortedRows rows;
     private final Output output;
-    private final int pageRowsMin;
+    private final int firstPageRows;
+    private int pageRowsMin;
     private int pageRows;
     private Position position;
 
-    public Cursor(SortedRows rows, Position start, int pageRowsMin, Output output) {
+    public Cursor(SortedRows rows, Position start, int firstPageRows, Output output) {
         this.rows = rows;
         this.position = start;
-        this.pageRowsMin = pageRowsMin;
-        this.pageRows = pageRowsMin;
+        this.firstPageRows = firstPageRows;
+        this.pageRowsMin = firstPageRows;
+        this.pageRows = firstPageRows;
         this.output = output;
     }
 
@@ -43,9 +45,8 @@ public final class Cursor {
 
     /** Reads a page of a range to which no statement will add rows. Stops before a row that is not committed yet. */
     Progress readSettled(Range range) {
-        int limit = pageRows + 1;
-        List<Key> written = rows.showsUncommitted() ? rows.writtenKeys(range, limit) : null;
-        Page page = rows.page(range, limit);
+        Page written = rows.showsUncommitted() ? rows.writtenKeys(range, pageRows + 1) : null;
+        Page page = page(range);
         Page whole = page.wholeGroups();
         if (whole.rows().isEmpty() && page.hasMore()) {
             Key key = page.rows().get(0).key();
@@ -58,12 +59,12 @@ public final class Cursor {
             readGroup(key, Position.after(key));
             return Progress.MORE;
         }
-        return advance(written == null ? whole : whole.beforeUncommitted(written, written.size() == limit));
+        return advance(written == null ? whole : whole.beforeUncommitted(written));
     }
 
     /** Reads a page as far as its numbers have no gap. */
     Progress readConsecutive(Range range) {
-        return advance(rows.page(range, pageRows + 1).wholeGroups().beforeGap(position.key()));
+        return advance(page(range).wholeGroups().beforeGap(position.key()));
     }
 
     /** Reads a page of the whole table. The position after the last one is completed. */
@@ -73,7 +74,7 @@ public final class Cursor {
             readGroup(Key.NONE, new Position(Key.NONE, clock.millis()));
             return Progress.END;
         }
-        Page page = rows.page(Range.from(position.key()), pageRows + 1);
+        Page page = page(Range.from(position.key()));
         if (!page.hasMore()) {
             moveTo(new Position(Key.NONE, clock.millis()), page.rows());
             return Progress.END;
@@ -85,13 +86,26 @@ public final class Cursor {
         return Progress.MORE;
     }
 
+    /** Asks for fewer rows after a page that was full in bytes, since a database may send all that it was asked for. */
+    private Page page(Range range) {
+        Page page = rows.page(range, pageRows + 1);
+        if (page.hasMore() && page.rows().size() <= pageRows) {
+            pageRows = page.rows().size();
+            pageRowsMin = 1;
+        } else {
+            pageRowsMin = Math.min(2 * pageRowsMin, firstPageRows);
+            pageRows = Math.max(pageRows, pageRowsMin);
+        }
+        return page;
+    }
+
     private void readGroup(Key key, Position after) {
         rows.group(key, part -> moveTo(part.hasMore() ? position : after, part.rows()));
     }
 
     private Progress advance(Page page) {
         List<Row> read = page.rows();
-        pageRows = Math.max(pageRowsMin, Math.min(2 * read.size(), GROWTH_MAX * pageRowsMin));
+        pageRows = Math.max(pageRowsMin, Math.min(2 * read.size(), GROWTH_MAX * firstPageRows));
         if (read.isEmpty()) {
             return page.hasMore() ? Progress.BLOCKED : Progress.END;
         }

@@ -22,7 +22,7 @@ public final class IncrementalScan implements Scan {
     private static final Logger LOG = LoggerFactory.getLogger(IncrementalScan.class);
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 1_000;
-    private static final long WARNING_INTERVAL_MS = 30_000;
+    private static final long WARNING_MS = 30_000;
 
     private record Round(Range range, TransactionBarrier barrier) {}
 
@@ -37,7 +37,7 @@ public final class IncrementalScan implements Scan {
     private boolean caughtUp;
     private long dueAtMs;
     private long progressAtMs;
-    private long warnedAtMs;
+    private @Nullable String warnedCause;
 
     public IncrementalScan(
             String name,
@@ -101,13 +101,10 @@ public final class IncrementalScan implements Scan {
         long nowMs = clock.millis();
         long waitedMs = nowMs - progressAtMs;
         dueAtMs = nowMs + Math.max(PAUSE_MS_MIN, Math.min(waitedMs / 2, PAUSE_MS_MAX));
-        if (nowMs - Math.max(progressAtMs, warnedAtMs) >= WARNING_INTERVAL_MS) {
-            warnedAtMs = nowMs;
-            LOG.warn(
-                    "New rows are held back until earlier transactions end: source={} waitedMs={} waitsFor={}",
-                    name,
-                    waitedMs,
-                    barrier.cause());
+        String cause = barrier.cause();
+        if (waitedMs >= WARNING_MS && cause != null && !cause.equals(warnedCause)) {
+            warnedCause = cause;
+            LOG.warn("New rows of {} are held back by {}; end that transaction if it is forgotten", name, cause);
         }
     }
 

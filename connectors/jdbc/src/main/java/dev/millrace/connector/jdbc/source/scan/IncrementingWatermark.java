@@ -34,8 +34,7 @@ public final class IncrementingWatermark implements Watermark {
         if (highest != null && highest.isBelow(position)) {
             watchesForRestart = false;
             LOG.warn(
-                    "The incrementing column ends below the offset; if its numbers have begun again, reset the offset:"
-                            + " source={} highest={} offset={}",
+                    "The incrementing column of {} ends at {}, below the offset {}; reset the offset if its numbers have begun again",
                     name,
                     highest.values(),
                     position.values());

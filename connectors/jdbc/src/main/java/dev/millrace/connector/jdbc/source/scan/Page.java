@@ -13,7 +13,7 @@ public record Page(List<Row> rows, boolean hasMore) {
 
     /** Returns the page without a last group that may go on behind it. The next page begins after a key, not within one. */
     Page wholeGroups() {
-        return hasMore ? first(lastGroupStart(rows.stream().map(Row::key).toList())) : this;
+        return hasMore ? first(lastGroupStart(keys())) : this;
     }
 
     /** Returns the rows before the first gap in the numbers. No row can appear between these later. */
@@ -32,15 +32,15 @@ public record Page(List<Row> rows, boolean hasMore) {
     /**
      * Returns the groups before the first one with an uncommitted row.
      *
-     * @param written the first keys of the range including uncommitted ones, read before this page
-     * @param moreWritten whether the range may have further keys
+     * @param all the first rows of the range including uncommitted ones, read before this page
      */
-    Page beforeUncommitted(List<Key> written, boolean moreWritten) {
+    Page beforeUncommitted(Page all) {
+        List<Key> written = all.keys();
         Map<Key, Integer> ends = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             ends.put(rows.get(i).key(), i + 1);
         }
-        int count = moreWritten ? lastGroupStart(written) : written.size();
+        int count = all.hasMore ? lastGroupStart(written) : written.size();
         int safe = 0;
         int groupSize = 0;
         for (int i = 0; i < count; i++) {
@@ -55,7 +55,11 @@ public record Page(List<Row> rows, boolean hasMore) {
                 groupSize = 0;
             }
         }
-        return moreWritten ? first(safe) : this;
+        return all.hasMore ? first(safe) : this;
+    }
+
+    private List<Key> keys() {
+        return rows.stream().map(Row::key).toList();
     }
 
     private Page first(int count) {

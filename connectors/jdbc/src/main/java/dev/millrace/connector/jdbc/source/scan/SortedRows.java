@@ -1,13 +1,12 @@
 package dev.millrace.connector.jdbc.source.scan;
 
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a table or query in the order of their keys. Each call sees the commits before it. */
 public interface SortedRows {
 
-    /** Returns the first committed rows of the range: fewer than the limit if they are large. */
+    /** Returns the first committed rows of the range: fewer than the limit if they are large. If it has more, the last may be unread. */
     Page page(Range range, int limit);
 
     /** Passes on all committed rows with this key, in pages that fit into memory. */
@@ -20,8 +19,8 @@ public interface SortedRows {
     /** Returns whether the two methods below can be used. */
     boolean showsUncommitted();
 
-    /** Returns the first keys of the range, including those of uncommitted rows. */
-    List<Key> writtenKeys(Range range, int limit);
+    /** Returns the first rows of the range unread, including uncommitted ones. */
+    Page writtenKeys(Range range, int limit);
 
     /** Returns whether the range has more rows with the uncommitted ones than without. */
     boolean hasUncommitted(Range range);

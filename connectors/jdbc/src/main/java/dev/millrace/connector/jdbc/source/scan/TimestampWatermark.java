@@ -37,8 +37,10 @@ public final class TimestampWatermark implements Watermark {
         if (now.isAfter(futureCheckAt)) {
             futureCheckAt = now.plus(FUTURE);
             if (rows.lastKey(Range.from(Key.of(column.valueAt(futureCheckAt)))) != null) {
+                futureCheckAt = Instant.MAX;
                 LOG.warn(
-                        "Rows have timestamps in the future and are not read until then; check db.timezone: source={}",
+                        "Rows of {} have timestamps in the future and are not read until then; set db.timezone to the zone"
+                                + " in which they are written",
                         name);
             }
         }

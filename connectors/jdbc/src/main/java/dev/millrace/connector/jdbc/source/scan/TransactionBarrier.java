@@ -37,10 +37,11 @@ public final class TransactionBarrier {
         return awaited.isEmpty();
     }
 
-    /** Names the cause of a scan's wait. */
+    /** Names the cause of a scan's wait; null during the delay. */
+    @Nullable
     String cause() {
         if (awaited == null) {
-            return "the delay";
+            return null;
         }
         return awaited.isEmpty() ? "an uncommitted row" : String.join(", ", awaited);
     }

@@ -1,0 +1,9 @@
+package dev.millrace.connector.jdbc.source.dialect;
+
+/** Values of date and timestamp columns that no calendar has. */
+public enum SpecialDate {
+    INFINITY,
+    NEGATIVE_INFINITY,
+    /** MySQL's 0000-00-00. */
+    ZERO
+}

@@ -1,0 +1,115 @@
+package dev.millrace.connector.jdbc.source.query;
+
+import dev.millrace.connector.jdbc.source.dialect.Transfer;
+import dev.millrace.connector.jdbc.source.row.RowReader;
+import dev.millrace.connector.jdbc.source.scan.Key;
+import dev.millrace.connector.jdbc.source.scan.Page;
+import dev.millrace.connector.jdbc.source.scan.Row;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Divides the result of a {@link Selection} into pages of a limited size. */
+final class PageReader {
+
+    private static final int ROW_OVERHEAD_BYTES = 128;
+    private static final int VALUE_OVERHEAD_BYTES = 32;
+
+    /** Decides about wide rows. */
+    interface Gate {
+
+        /** Returns whether the row may be read. If not, the page ends with its key. */
+        boolean admits(Key key, long bytes) throws SQLException;
+    }
+
+    private final ResultSet result;
+    private final Selection selection;
+    private final KeysetQueries queries;
+    private final RowReader reader;
+    private final int lastColumn;
+    private final int fieldCount;
+
+    /** The state of the row on which the result stands, from {@link Selection#next}. */
+    private long wideBytes;
+
+    PageReader(ResultSet result, Selection selection, KeysetQueries queries, RowReader reader) throws SQLException {
+        this.result = result;
+        this.selection = selection;
+        this.queries = queries;
+        this.reader = reader;
+        this.lastColumn = result.getMetaData().getColumnCount();
+        this.fieldCount = lastColumn - selection.sizeColumns() - queries.key().size();
+        this.wideBytes = selection.next(result, lastColumn);
+    }
+
+    /** Reads rows until they have this size. */
+    Page read(long pageBytes, Gate gate) throws SQLException {
+        List<Row> rows = new ArrayList<>();
+        long bytes = 0;
+        while (wideBytes >= 0 && bytes < pageBytes) {
+            if (rows.isEmpty()) {
+                begin();
+            }
+            Key key = queries.readKey(result, fieldCount);
+            if (wideBytes > 0) {
+                if (!gate.admits(key, wideBytes)) {
+                    rows.add(Row.unread(key));
+                    break;
+                }
+                selection.enterWideRow(result, lastColumn);
+            }
+            Struct value = reader.read(result);
+            rows.add(new Row(key, value));
+            bytes += bytes(key) + bytes(value);
+            wideBytes = selection.next(result, lastColumn);
+        }
+        return new Page(rows, wideBytes >= 0);
+    }
+
+    /** SQLite takes the type of a column without one from the current row. */
+    private void begin() throws SQLException {
+        reader.begin(
+                selection.transfer() == Transfer.IN_PROCESS
+                        ? queries.relation().describe(result.getMetaData(), fieldCount, queries.dialect())
+                        : selection.columns().stream()
+                                .map(Selection.Column::described)
+                                .toList());
+    }
+
+    /** Estimates the size of a row's key, with the row's own objects. */
+    static long bytes(Key key) {
+        return ROW_OVERHEAD_BYTES + contentBytes(key.values());
+    }
+
+    private static long bytes(Struct row) {
+        long bytes = 0;
+        for (Field field : row.schema().fields()) {
+            bytes += VALUE_OVERHEAD_BYTES + contentBytes(row.get(field));
+        }
+        return bytes;
+    }
+
+    private static long contentBytes(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.length();
+        }
+        if (value instanceof byte[] bytes) {
+            return bytes.length;
+        }
+        if (value instanceof BigDecimal decimal) {
+            return decimal.precision();
+        }
+        long bytes = 0;
+        if (value instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                bytes += VALUE_OVERHEAD_BYTES + contentBytes(list.get(i));
+            }
+        }
+        return bytes;
+    }
+}

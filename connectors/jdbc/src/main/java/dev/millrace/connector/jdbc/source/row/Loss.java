@@ -1,0 +1,25 @@
+package dev.millrace.connector.jdbc.source.row;
+
+/** The ways in which a field's type changes a value, each with its remedy. */
+enum Loss {
+    FRACTION("has fractions of a second that its field cuts off", Loss.EXACT_TIMES),
+    OFFSET("has times with an offset, which its field moves to UTC", Loss.EXACT_TIMES),
+    INFINITY("has infinities, which its field turns into the years 1 and 9999", Loss.EXACT_TIMES),
+    ZERO_DATE("has the date 0000-00-00, which its field turns into null", Loss.EXACT_TIMES),
+    SKIPPED_TIME(
+            "has times that the clocks of db.timezone skip, which its field moves forward",
+            "correct db.timezone, or " + Loss.EXACT_TIMES),
+    ROUNDING("has decimals that its field rounds", "set numeric.mapping=none");
+
+    private static final String EXACT_TIMES = "set timestamp.granularity=exact";
+
+    /** Goes on from the column's name. */
+    final String effect;
+
+    final String remedy;
+
+    Loss(String effect, String remedy) {
+        this.effect = effect;
+        this.remedy = remedy;
+    }
+}
