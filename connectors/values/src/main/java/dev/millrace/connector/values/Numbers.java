@@ -134,6 +134,20 @@ public final class Numbers {
         throw new ValueException("has more digits than a float64 holds");
     }
 
+    /**
+     * Returns the float64 that converts back to exactly this number; null if there is none. For code that chooses a type:
+     * {@link #toFloat64} also takes 0.10000000000000001, which returns as 0.1.
+     */
+    public static @Nullable Double exactFloat64(Object value) {
+        try {
+            double result = toFloat64(value);
+            boolean isFloat = value instanceof Double || value instanceof Float || !Double.isFinite(result);
+            return isFloat || shortest(result).compareTo(toDecimal(value)) == 0 ? result : null;
+        } catch (ValueException e) {
+            return null;
+        }
+    }
+
     /** Returns NaN or an infinity for such a float or its text, and null for any other value. */
     public static @Nullable Double notFinite(Object value) {
         if (value instanceof Double || value instanceof Float) {

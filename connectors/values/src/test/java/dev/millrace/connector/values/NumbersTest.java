@@ -37,6 +37,16 @@ class NumbersTest {
     }
 
     @Test
+    void an_exact_float_converts_back_to_its_number() {
+        assertThat(Numbers.exactFloat64(new BigDecimal("19.990"))).isEqualTo(19.99);
+        assertThat(Numbers.exactFloat64("0.30000000000000004")).isEqualTo(0.1 + 0.2);
+        assertThat(Numbers.exactFloat64("NaN")).isNaN();
+        assertThat(Numbers.exactFloat64("0.10000000000000001")).isNull();
+        assertThat(Numbers.exactFloat64(9_007_199_254_740_993L)).isNull();
+        assertThat(Numbers.exactFloat64("text")).isNull();
+    }
+
+    @Test
     void a_narrow_type_does_not_wrap() {
         assertThatThrownBy(() -> Numbers.toInt8(128)).hasMessage("the value is beyond the range of int8");
         assertThatThrownBy(() -> Numbers.toInt32(BigInteger.TWO.pow(32))).hasMessageContaining("range of int32");
