@@ -2,12 +2,15 @@ package org.elasticsearch.node;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.elasticsearch.common.logging.LogConfigurator;
+import org.elasticsearch.common.settings.Setting;
 import org.elasticsearch.common.settings.Settings;
 import org.elasticsearch.env.Environment;
 import org.elasticsearch.http.HttpServerTransport;
 import org.elasticsearch.plugins.GivenPlugins;
+import org.elasticsearch.plugins.Plugin;
 import org.elasticsearch.plugins.PluginsLoader;
 import org.elasticsearch.plugins.PluginsService;
 import org.elasticsearch.transport.netty4.Netty4Plugin;
@@ -20,6 +23,15 @@ import org.elasticsearch.transport.netty4.Netty4Plugin;
  */
 public final class TestNode extends Node {
 
+    /** Lets an index name a lifecycle policy, which makes it remember the index that it was shrunk from. */
+    private static final class LifecycleName extends Plugin {
+        @Override
+        public List<Setting<?>> getSettings() {
+            return List.of(Setting.simpleString(
+                    "index.lifecycle.name", Setting.Property.IndexScope, Setting.Property.Dynamic));
+        }
+    }
+
     private TestNode(Settings settings) {
         super(NodeConstruction.prepareConstruction(
                 InternalSettingsPreparer.prepareEnvironment(settings, Map.of(), null, () -> "test"),
@@ -27,7 +39,7 @@ public final class TestNode extends Node {
                 new NodeServiceProvider() {
                     @Override
                     PluginsService newPluginService(Environment environment, PluginsLoader loader) {
-                        return new GivenPlugins(environment.settings(), new Netty4Plugin());
+                        return new GivenPlugins(environment.settings(), new Netty4Plugin(), new LifecycleName());
                     }
                 },
                 true));

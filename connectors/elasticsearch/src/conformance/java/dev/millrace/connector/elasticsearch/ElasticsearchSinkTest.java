@@ -4,6 +4,7 @@ import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static dev.millrace.connector.elasticsearch.Worker.committed;
 import static dev.millrace.connector.elasticsearch.Worker.record;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
@@ -17,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the sink on a real node. */
+@Tag("long")
 class ElasticsearchSinkTest {
 
     private final String url = RealElasticsearch.url();
@@ -95,11 +98,18 @@ class ElasticsearchSinkTest {
                     "alias_index",
                     "topic.to.external.resource.mapping",
                     "orders:" + index + ",clicks:" + index + "-missing");
-            SinkRecord refused = new SinkRecord("clicks", 0, null, "b", null, Map.of("n", 2), 0);
-            task.put(List.of(record(0, "a", Map.of("n", 1)), refused));
+            task.put(List.of(record(0, "a", Map.of("n", 1, "x", 1.5))));
             awaitCommitted(task, 1);
-            await().until(() -> worker.setAside.contains(refused));
+            await().untilAsserted(() -> assertThatThrownBy(
+                            () -> task.put(List.of(new SinkRecord("clicks", 0, null, "b", null, Map.of("n", 2), 0))))
+                    .hasMessageContainingAll(index + "-missing", "index_not_found_exception"));
             task.stop();
+            assertThat(worker.setAside).isEmpty();
+            assertThat(target.send("GET", "/_mapping", "")
+                            .findValue("x")
+                            .path("type")
+                            .asText())
+                    .isEqualTo("double");
             assertThat(target.numbers()).isEqualTo(Map.of("a", 1L));
         }
     }

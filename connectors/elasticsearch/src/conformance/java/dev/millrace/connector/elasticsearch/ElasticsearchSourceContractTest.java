@@ -12,8 +12,10 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the source on a real node. */
+@Tag("long")
 class ElasticsearchSourceContractTest extends SourceConnectorContract {
 
     private TestIndex index;

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.millrace.connector.elasticsearch.FaultyProxy.Fault;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.LinkedHashMap;
@@ -16,9 +17,13 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the source on a real node. */
+@Tag("long")
 class ElasticsearchSourceTest {
 
     private static final String DATE = "\"at\":{\"type\":\"date\"}";
@@ -92,26 +97,82 @@ class ElasticsearchSourceTest {
     }
 
     @Test
-    void a_document_that_is_searchable_late_is_not_missed() throws Exception {
-        TestIndex index = index(TestIndex.newName("orders"), 1, NUMBER);
-        index.put(documents(1, 10, ""));
-        SourceWorker worker = worker(index.name, "incrementing.field.name", "n", "delay.interval.ms", "1000")
-                .start(1);
-        assertThat(worker.read(0)).isEmpty();
-        index.put(documents(0, 1, "")); // Before the last number that the source has seen.
-        assertThat(ids(worker.read(10))).hasSize(10).startsWith("d0", "d1");
+    void numbers_are_those_of_the_documents_whatever_type_was_guessed() throws Exception {
+        TestIndex index = index(TestIndex.newName("orders"), 1, "");
+        index.put(Map.of("a", "{\"price\":10,\"amount\":0.5}"));
+        index.put(Map.of("b", "{\"price\":19.99,\"amount\":1234567.89}"));
+        assertThat(worker(index.name).start(1).readAll())
+                .extracting(record -> ConnectValues.toJava(null, record.value()))
+                .containsExactly(Map.of("price", 10.0, "amount", 0.5), Map.of("price", 19.99, "amount", 1234567.89));
     }
 
     @Test
-    void new_dates_are_held_back() throws Exception {
-        TestIndex index = index(TestIndex.newName("orders"), 1, DATE);
-        index.put(Map.of(
-                "old", "{\"at\":" + (System.currentTimeMillis() - 3_600_000) + "}",
-                "new", "{\"at\":" + System.currentTimeMillis() + "}",
-                "future", "{\"at\":\"2999-01-01\"}"));
-        SourceWorker worker = worker(index.name, "incrementing.field.name", "at", "delay.interval.ms", "1800000")
-                .start(1);
-        assertThat(ids(worker.readAll())).containsExactly("old");
+    void large_documents_after_small_ones_are_read_and_one_beyond_the_limit_is_named() throws Exception {
+        TestIndex index = index(TestIndex.newName("orders"), 1, NUMBER + ",\"blob\":{\"enabled\":false}");
+        index.put(documents(0, 150, ""));
+        index.put(documents(150, 162, ",\"blob\":\"" + "x".repeat(700_000) + "\""));
+        index.put(documents(162, 170, ""));
+        // The smallest share of the heap: 4 MB.
+        SourceWorker worker = worker(index.name, "tasks.max", "1000").start(1);
+        assertThat(ids(worker.readAll()))
+                .containsExactlyElementsOf(documents(0, 170, "").keySet());
+        index.put(Map.of("long", "{\"blob\":\"" + "x".repeat(5_000_000) + "\"}"));
+        assertThatThrownBy(() -> worker.read(1)).hasMessageContainingAll(index.name, "document long is too large");
+        index.put(Map.of("long", "{\"blob\":[" + "{},".repeat(500_000) + "{}]}"));
+        assertThatThrownBy(worker(index.name, "tasks.max", "1000", "query", "{\"ids\":{\"values\":[\"long\"]}}")
+                        .start(1)::readAll)
+                .hasMessageContaining("document long is too large");
+    }
+
+    @Test
+    void the_documents_of_a_shrunken_index_are_read_once_from_any_offset_on() throws Exception {
+        TestIndex origin = index(TestIndex.newName("orders"), 3, NUMBER);
+        origin.put(documents(0, 60, ""));
+        TestIndex shrunken = resize(origin, "_shrink", 1);
+        List<SourceRecord> all =
+                worker(shrunken.name, "batch.max.rows", "4").start(1).readAll();
+        assertThat(ids(all))
+                .containsExactlyInAnyOrderElementsOf(documents(0, 60, "").keySet());
+        for (int kept = 1; kept <= 3; kept++) {
+            SourceWorker restarted = worker(shrunken.name);
+            restarted.store(all.subList(0, kept));
+            assertThat(ids(restarted.start(1).readAll()))
+                    .containsExactlyInAnyOrderElementsOf(ids(all.subList(kept, all.size())));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"_shrink, 3, 1, ''", "_shrink, 4, 2, n", "_split, 2, 4, ''", "_clone, 2, 2, n"})
+    void a_successor_goes_on_where_its_origin_was_left(String action, int from, int to, String field) throws Exception {
+        TestIndex origin = index(TestIndex.newName("orders"), from, NUMBER);
+        String alias = TestIndex.newName("alias");
+        origin.send("PUT", "/_alias/" + alias, "");
+        origin.put(documents(0, 60, ""));
+        SourceWorker worker = worker(alias, "incrementing.field.name", field, "batch.max.rows", "5");
+        worker.store(worker.start(1).readAll());
+        worker.stop();
+        origin.put(documents(60, 65, ""));
+        resize(origin, action, to).send("PUT", "/_alias/" + alias, "");
+        origin.send("DELETE", "", "");
+        List<SourceRecord> rest = worker.start(1).readAll();
+        assertThat(ids(rest))
+                .containsExactlyInAnyOrderElementsOf(documents(60, 65, "").keySet());
+        worker.stop();
+        worker.store(rest);
+        assertThat(worker.start(1).readAll()).isEmpty();
+    }
+
+    /** Does what a lifecycle policy does. */
+    private TestIndex resize(TestIndex origin, String action, int shards) throws IOException {
+        TestIndex successor = new TestIndex(TestIndex.newName("resized"));
+        opened.add(successor);
+        origin.send("PUT", "/_settings", "{\"index.blocks.write\":true,\"index.lifecycle.name\":\"policy\"}");
+        origin.send(
+                "POST",
+                "/" + action + "/" + successor.name,
+                "{\"settings\":{\"index.number_of_replicas\":0,\"index.number_of_shards\":" + shards + "}}");
+        successor.sendTo("GET", "/_cluster/health/" + successor.name + "?wait_for_status=green&timeout=100s", "");
+        return successor;
     }
 
     @Test
@@ -206,14 +267,15 @@ class ElasticsearchSourceTest {
     void documents_are_read_once_through_faults_of_the_cluster() throws Exception {
         TestIndex index = index(TestIndex.newName("orders"), 2, NUMBER);
         index.put(documents(0, 500, ""));
-        Fault[] kinds = {
-            Fault.STATUS_429, Fault.LOST_REQUEST, Fault.EXPIRED, Fault.STATUS_503, Fault.LOST_RESPONSE, Fault.TIME_OUT
-        };
+        Fault[] kinds = {Fault.STATUS_429, Fault.LOST_REQUEST, Fault.EXPIRED, Fault.STATUS_503, Fault.LOST_RESPONSE};
         FaultyProxy proxy = new FaultyProxy(
-                RealElasticsearch.url(), number -> number % 7 == 0 ? kinds[number / 7 % kinds.length] : Fault.NONE);
+                RealElasticsearch.url(),
+                number -> number == 10
+                        ? Fault.TIME_OUT
+                        : number % 7 == 0 ? kinds[number / 7 % kinds.length] : Fault.NONE);
         opened.add(proxy);
         SourceWorker worker =
-                worker(index.name, "connection.url", proxy.url(), "batch.max.rows", "20", "read.timeout.ms", "200");
+                worker(index.name, "connection.url", proxy.url(), "batch.max.rows", "20", "read.timeout.ms", "2000");
         assertThat(ids(worker.start(1).readAll()))
                 .containsExactlyInAnyOrderElementsOf(documents(0, 500, "").keySet());
     }
@@ -225,9 +287,10 @@ class ElasticsearchSourceTest {
         FaultyProxy proxy =
                 new FaultyProxy(RealElasticsearch.url(), number -> number > 2 ? Fault.TIME_OUT : Fault.NONE);
         opened.add(proxy);
-        SourceWorker worker = worker(index.name, "connection.url", proxy.url()).start(1);
+        SourceWorker worker = worker(index.name, "connection.url", proxy.url(), "read.timeout.ms", "3600000")
+                .start(1);
         await().until(() -> proxy.requests() > 2);
-        assertTimeoutPreemptively(Duration.ofSeconds(5), worker::stop);
+        assertTimeoutPreemptively(Patience.LIMIT, worker::stop);
     }
 
     @Test

@@ -1,15 +1,16 @@
 package dev.millrace.connector.elasticsearch;
 
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.cluster.Cluster;
+import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.BulkWriter;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets;
-import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
+import dev.millrace.connector.elasticsearch.sink.Indexes;
 import dev.millrace.connector.elasticsearch.sink.Refusals;
-import dev.millrace.connector.elasticsearch.sink.document.Document;
+import dev.millrace.connector.elasticsearch.sink.document.Change;
+import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
+import dev.millrace.connector.elasticsearch.task.Warnings;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
+import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +38,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
 
     /** The state between start and stop. */
     private record Running(
-            ElasticsearchClient client,
-            DocumentMaker maker,
-            Refusals refusals,
-            BulkWriter writer,
-            DeliveredOffsets offsets) {}
+            Rest rest, ChangeMaker maker, Refusals refusals, BulkWriter writer, DeliveredOffsets offsets) {}
 
     private @Nullable Running running;
 
@@ -53,14 +51,16 @@ public final class ElasticsearchSinkTask extends SinkTask {
     @Override
     public void start(Map<String, String> settings) {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(settings);
-        ElasticsearchClient client = Cluster.connect(config.connection());
+        RestClient client = Cluster.restClient(config.connection());
+        Rest rest = new Rest(client);
         Refusals refusals = new Refusals(context.errantRecordReporter(), config.malformed());
+        Warnings warnings = new Warnings();
         running = new Running(
-                client,
-                new DocumentMaker(config.documentRules()),
+                rest,
+                new ChangeMaker(config.documentRules()),
                 refusals,
-                new BulkWriter(client, config, refusals),
-                new DeliveredOffsets());
+                new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, refusals),
+                new DeliveredOffsets(config, refusals, warnings));
     }
 
     /** @throws ConnectException in one line, when a record of this or an earlier call has failed the task */
@@ -69,18 +69,15 @@ public final class ElasticsearchSinkTask extends SinkTask {
         Running task = running();
         task.writer().throwIfFailed();
         for (SinkRecord record : records) {
-            Document document = document(task, record);
-            if (document != null) {
-                Delivery delivery = task.offsets()
-                        .add(
-                                new TopicPartition(record.originalTopic(), record.originalKafkaPartition()),
-                                record.originalKafkaOffset());
-                task.writer().add(document, delivery);
+            Change change = change(task, record);
+            if (change != null) {
+                task.writer().add(task.offsets().add(change));
             }
         }
+        task.offsets().judgeConflicts(task.writer().unhinderedMs());
     }
 
-    private static @Nullable Document document(Running task, SinkRecord record) {
+    private static @Nullable Change change(Running task, SinkRecord record) {
         try {
             return task.maker().make(record);
         } catch (DocumentException e) {
@@ -89,10 +86,21 @@ public final class ElasticsearchSinkTask extends SinkTask {
         }
     }
 
+    /** Marks the end of a finite run's input. Workers have no other reason to call it, since {@link #preCommit} does not. */
+    @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Running task = running();
+        task.offsets().end();
+        awaitWritten(task);
+        task.writer().throwIfFailed();
+        task.offsets().judgeConflicts(task.writer().unhinderedMs());
+    }
+
     @Override
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         Running task = running();
         task.writer().throwIfFailed();
+        task.offsets().judgeConflicts(task.writer().unhinderedMs());
         return task.offsets().committable(delivered);
     }
 
@@ -111,16 +119,20 @@ public final class ElasticsearchSinkTask extends SinkTask {
         if (task == null) {
             return;
         }
+        awaitWritten(task);
+        task.writer().close();
+        try {
+            task.rest().close();
+        } catch (IOException e) {
+            LOG.warn("Client not closed: error={}", e.toString());
+        }
+    }
+
+    private static void awaitWritten(Running task) {
         try {
             task.writer().awaitWritten(CLOSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-        task.writer().close();
-        try {
-            task.client()._transport().close();
-        } catch (IOException e) {
-            LOG.warn("Client not closed: error={}", e.toString());
         }
     }
 

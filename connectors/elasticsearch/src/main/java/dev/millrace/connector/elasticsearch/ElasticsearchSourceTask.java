@@ -5,8 +5,10 @@ import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
 import dev.millrace.connector.elasticsearch.source.Page;
 import dev.millrace.connector.elasticsearch.source.ReadingThread;
 import dev.millrace.connector.elasticsearch.source.ShardReader;
+import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.connector.elasticsearch.task.Warnings;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.TransactionContext;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,11 +52,12 @@ public final class ElasticsearchSourceTask extends SourceTask {
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
         Rest rest = new Rest(config.connection());
+        Warnings warnings = new Warnings();
         List<ShardReader> readers = config.shards().stream()
-                .map(shard -> new ShardReader(shard, config, rest, position(shard, config)))
+                .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
         ReadingThread reading = new ReadingThread(
-                config.connector() + "-read", readers, config.connection().retries());
+                config.connector() + "-read", readers, config.connection().retries(), warnings);
         running = new Running(rest, reading, context.transactionContext());
         registerMetric(reading);
         reading.start();
@@ -73,18 +77,18 @@ public final class ElasticsearchSourceTask extends SourceTask {
         }
     }
 
-    private @Nullable Position position(Shard shard, ElasticsearchSourceConfig config) {
-        Map<String, Object> offset = context.offsetStorageReader().offset(shard.partition());
-        if (offset == null) {
-            return null;
-        }
+    private ShardReader reader(Shard shard, ElasticsearchSourceConfig config, Rest rest, Warnings warnings) {
+        OffsetStorageReader offsets = context.offsetStorageReader();
+        Map<String, Object> offset = offsets.offset(shard.partition());
+        boolean hasField = config.field() != null;
         try {
-            Position position = Position.of(offset, shard.uuid(), config.field() != null);
-            if (position == null) {
+            Position position = offset == null ? null : Position.of(offset, shard.uuid(), hasField);
+            if (offset != null && position == null) {
                 LOG.info(
                         "Index was deleted and created again, and is read from its beginning: index={}", shard.index());
             }
-            return position;
+            return new ShardReader(
+                    shard, config, rest, position, Origin.of(shard, hasField, offsets::offsets), warnings);
         } catch (IllegalArgumentException e) {
             throw new ConnectException(
                     "index " + shard.index() + ": " + e.getMessage()

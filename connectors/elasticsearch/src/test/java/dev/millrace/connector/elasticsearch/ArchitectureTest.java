@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -23,13 +23,14 @@ class ArchitectureTest {
                     "dev.millrace.connector.elasticsearch.(*)..")
             .should()
             .notDependOnEachOther()
-            .ignoreDependency(alwaysTrue(), resideInAPackage("..elasticsearch.cluster"));
+            .ignoreDependency(alwaysTrue(), resideInAnyPackage("..elasticsearch.cluster", "..elasticsearch.task"));
 
     @ArchTest
     static final ArchRule documents_and_positions_know_nothing_of_requests = noClasses()
             .that()
             .resideInAnyPackage(
                     "dev.millrace.connector.elasticsearch.sink.document",
+                    "dev.millrace.connector.elasticsearch.sink.mapping",
                     "dev.millrace.connector.elasticsearch.source.mapping",
                     "dev.millrace.connector.elasticsearch.source.reading")
             .should()
@@ -59,6 +60,7 @@ class ArchitectureTest {
                     "co.elastic.clients..",
                     "org.elasticsearch.client..",
                     "org.apache.http..",
+                    "org.apache.commons.codec.digest",
                     "com.fasterxml.jackson..",
                     "org.slf4j..",
                     "org.jspecify..");

@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElasticsearchSinkTaskTest {
 
     private final Worker worker = Worker.tolerant();
+    private final LoggedWarnings warnings = new LoggedWarnings();
     private FakeElasticsearch cluster;
     private ElasticsearchSinkTask task;
 
@@ -38,6 +41,7 @@ class ElasticsearchSinkTaskTest {
             task.stop();
         }
         cluster.close();
+        warnings.close();
     }
 
     private void start(String... settings) {
@@ -99,6 +103,39 @@ class ElasticsearchSinkTaskTest {
                 .isEqualTo(Map.of("orders+0+0", "{\"@timestamp\":\"2023-11-14T22:13:20Z\",\"n\":1}"));
     }
 
+    @Test
+    void the_setting_type_name_of_moved_configs_is_known() {
+        assertThat(new ElasticsearchSinkConnector().config().names()).contains("type.name");
+    }
+
+    @Test
+    void a_user_who_may_only_write_is_warned_that_fields_are_not_mapped() {
+        cluster.hideMappings();
+        start();
+        put(record(0, "a", Map.of("n", 1)), record(1, "b", Map.of("n", 2)));
+        assertThat(cluster.documents("orders")).hasSize(2);
+        assertThat(warnings.lines).singleElement().asString().contains("index orders", "view_index_metadata");
+    }
+
+    @Test
+    void large_records_fill_the_buffer_long_before_their_number_does() {
+        cluster.faults(number -> Fault.REFUSED);
+        start("tasks.max", "1000", "flush.timeout.ms", "1"); // The smallest share of the heap: 4 MB.
+        Map<String, String> large = Map.of("text", "x".repeat(500_000));
+        List<SinkRecord> records = LongStream.range(0, 10)
+                .mapToObj(offset -> record(offset, "a", large))
+                .toList();
+        assertThatThrownBy(() -> task.put(records)).hasMessageContaining("flush.timeout.ms");
+        cluster.faults(number -> Fault.NONE);
+    }
+
+    @Test
+    void a_record_that_is_larger_than_the_buffer_is_written() {
+        start("tasks.max", "1000");
+        put(record(0, "a", Map.of("text", "x".repeat(3_000_000))), record(1, "b", Map.of("n", 1)));
+        assertThat(cluster.documents("orders")).containsOnlyKeys("a", "b");
+    }
+
     @Nested
     class With_a_document_that_the_server_refuses {
 
@@ -123,7 +160,6 @@ class ElasticsearchSinkTaskTest {
                     .isInstanceOf(ConnectException.class)
                     .hasMessageContaining("offset 1: document_parsing_exception")
                     .hasMessageContaining("errors.deadletterqueue.topic.name"));
-            assertThat(task).isNotNull();
         }
 
         @Test
@@ -148,7 +184,7 @@ class ElasticsearchSinkTaskTest {
 
         @Test
         void a_request_that_is_too_large_is_split() {
-            start("max.in.flight.requests", "1", "linger.ms", "1000", "batch.size", "4");
+            start("max.in.flight.requests", "1", "linger.ms", "600000", "batch.size", "4");
             cluster.refusingWith(413);
             put(
                     record(0, "a", Map.of("n", 1)),
@@ -181,6 +217,7 @@ class ElasticsearchSinkTaskTest {
         }
 
         @Test
+        @Tag("long")
         void the_final_documents_are_exact_after_random_faults_and_a_restart() {
             long seed = new Random().nextLong();
             Random random = new Random(seed);
@@ -210,6 +247,7 @@ class ElasticsearchSinkTaskTest {
             task.put(records.subList(resumeAt, records.size()));
             awaitCommitted(task, 20_000);
             assertThat(cluster.documents("orders")).as("seed %s", seed).isEqualTo(expected);
+            assertThat(warnings.lines).as("seed %s", seed).noneMatch(line -> line.contains("version"));
             assertThat(worker.setAside).isEmpty();
         }
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
-import dev.millrace.connector.elasticsearch.sink.document.Document;
-import dev.millrace.connector.elasticsearch.sink.document.Document.Action;
+import dev.millrace.connector.elasticsearch.sink.document.Change;
+import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
+import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -31,8 +31,8 @@ class ExternalResourcesTest {
         return new ElasticsearchSinkConfig(settings);
     }
 
-    private static Document document(ElasticsearchSinkConfig config, String topic) throws DocumentException {
-        return new DocumentMaker(config.documentRules())
+    private static Change document(ElasticsearchSinkConfig config, String topic) throws DocumentException {
+        return new ChangeMaker(config.documentRules())
                 .make(new SinkRecord(topic, 0, null, "a", null, Map.of("@timestamp", "2024-03-01"), 0));
     }
 

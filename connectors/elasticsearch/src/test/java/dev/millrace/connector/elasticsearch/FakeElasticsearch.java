@@ -51,6 +51,7 @@ final class FakeElasticsearch implements AutoCloseable {
     private int requests;
     private int generatedIds;
     private int status = 503;
+    private volatile boolean hidesMappings;
 
     FakeElasticsearch() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -71,6 +72,11 @@ final class FakeElasticsearch implements AutoCloseable {
     synchronized FakeElasticsearch refusingWith(int refusal) {
         status = refusal;
         return with(Fault.REFUSED);
+    }
+
+    /** Answers as to a user who may only write. */
+    void hideMappings() {
+        hidesMappings = true;
     }
 
     /** Sets the faults by the number of the request. */
@@ -95,6 +101,10 @@ final class FakeElasticsearch implements AutoCloseable {
             byte[] body = exchange.getRequestBody().readAllBytes();
             exchange.getResponseHeaders().add("X-Elastic-Product", "Elasticsearch");
             exchange.getResponseHeaders().add("Content-Type", "application/vnd.elasticsearch+json;compatible-with=8");
+            if (!exchange.getRequestURI().getPath().endsWith("/_bulk")) {
+                describe(exchange);
+                return;
+            }
             Fault fault = nextFault();
             if (fault == Fault.LOST_REQUEST) {
                 return;
@@ -111,6 +121,19 @@ final class FakeElasticsearch implements AutoCloseable {
                 respond(exchange, 200, response);
             }
         }
+    }
+
+    /** Answers that each index exists, and maps no new fields. */
+    private void describe(HttpExchange exchange) throws IOException {
+        if (hidesMappings) {
+            respond(exchange, 403, "{\"error\":{\"type\":\"security_exception\"}}");
+            return;
+        }
+        ObjectNode index = JSON.createObjectNode();
+        index.putObject(exchange.getRequestURI().getPath().split("/")[1])
+                .putObject("mappings")
+                .put("dynamic", "false");
+        respond(exchange, 200, index.toString());
     }
 
     private synchronized Fault nextFault() {
@@ -142,7 +165,12 @@ final class FakeElasticsearch implements AutoCloseable {
             if (itemStatus >= 300) {
                 item.putObject("error")
                         .put("type", itemStatus == 400 ? "document_parsing_exception" : "fault")
-                        .put("reason", "status " + itemStatus)
+                        .put(
+                                "reason",
+                                itemStatus == 409
+                                        ? "current version [" + version(action.getValue())
+                                                + "] is higher than the one provided"
+                                        : "status " + itemStatus)
                         .putObject("caused_by")
                         .put("type", "cause")
                         .put("reason", "the cause");
@@ -151,15 +179,20 @@ final class FakeElasticsearch implements AutoCloseable {
         return response.toString();
     }
 
+    private long version(JsonNode target) {
+        String index = target.path("_index").asText();
+        String id = target.path("_id").asText();
+        Stored present = indexes.getOrDefault(index, Map.of()).get(id);
+        return Math.max(present == null ? -1 : present.version(), deleted.getOrDefault(index + "/" + id, -1L));
+    }
+
     private int apply(String action, JsonNode target, JsonNode source) {
         Map<String, Stored> index =
                 indexes.computeIfAbsent(target.path("_index").asText(), name -> new HashMap<>());
         String id = target.has("_id") ? target.get("_id").asText() : "generated-" + generatedIds++;
         Stored present = index.get(id);
         long version = target.path("version").asLong(-1);
-        long newest = Math.max(
-                present == null ? -1 : present.version(),
-                deleted.getOrDefault(target.path("_index").asText() + "/" + id, -1L));
+        long newest = version(target);
         if (source != null && source.path("bad").asBoolean()) {
             return 400;
         }

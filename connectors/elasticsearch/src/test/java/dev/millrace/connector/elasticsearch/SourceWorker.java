@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,7 +54,10 @@ final class SourceWorker implements SourceConnectorContext, SourceTaskContext, O
         connector = new ElasticsearchSourceConnector();
         connector.initialize((ConnectorContext) this);
         connector.start(settings);
-        for (Map<String, String> config : connector.taskConfigs(tasksMax)) {
+        List<Map<String, String>> configs = Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .until(() -> connector.taskConfigs(tasksMax), found -> !found.isEmpty());
+        for (Map<String, String> config : configs) {
             ElasticsearchSourceTask task = new ElasticsearchSourceTask();
             task.initialize(this);
             task.start(config);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,19 +14,26 @@ import org.elasticsearch.client.Request;
 import org.elasticsearch.client.RestClient;
 
 /** An index of a real node, with a name that no other test has. */
-final class TestIndex implements AutoCloseable {
+public final class TestIndex implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    final String name;
+    public final String name;
     private final RestClient client;
 
-    /** Creates the index. The mapping is the JSON of its properties. */
-    TestIndex(String name, int shards, String properties) throws IOException {
+    /** Names an index that the test creates in another way. */
+    TestIndex(String name) {
         this.name = name;
-        this.client = Cluster.restClient(new ElasticsearchSinkConfig(
-                        Map.of("connection.url", RealElasticsearch.url(), "read.timeout.ms", "60000"))
+        this.client = Cluster.restClient(new ElasticsearchSinkConfig(Map.of(
+                        "connection.url", RealElasticsearch.url(),
+                        "connection.timeout.ms", String.valueOf(Patience.LIMIT_MS),
+                        "read.timeout.ms", String.valueOf(Patience.LIMIT_MS)))
                 .connection());
+    }
+
+    /** Creates the index. The mapping is the JSON of its properties. */
+    public TestIndex(String name, int shards, String properties) throws IOException {
+        this(name);
         send(
                 "PUT",
                 "",
@@ -34,12 +42,12 @@ final class TestIndex implements AutoCloseable {
                         + "\"mappings\":{\"properties\":{" + properties + "}}}");
     }
 
-    static String newName(String prefix) {
+    public static String newName(String prefix) {
         return prefix + "-" + Long.toString(System.nanoTime(), 36);
     }
 
     /** Sends a request for this index; the path follows its name. */
-    JsonNode send(String method, String path, String body) throws IOException {
+    public JsonNode send(String method, String path, String body) throws IOException {
         return sendTo(method, "/" + name + path, body);
     }
 
@@ -52,7 +60,7 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** Adds documents, or replaces them, and makes them searchable. */
-    void put(Map<String, String> documents) throws IOException {
+    public void put(Map<String, String> documents) throws IOException {
         StringBuilder bulk = new StringBuilder();
         documents.forEach((id, json) -> bulk.append("{\"index\":{\"_id\":\"")
                 .append(id)
@@ -87,7 +95,7 @@ final class TestIndex implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        send("DELETE", "", "");
+        send("DELETE", "?ignore_unavailable=true", "");
         client.close();
     }
 }

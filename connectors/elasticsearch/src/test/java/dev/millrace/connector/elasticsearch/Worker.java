@@ -65,9 +65,7 @@ public final class Worker implements SinkTaskContext {
 
     /** Waits until the task lets the worker commit the given offset. */
     static void awaitCommitted(ElasticsearchSinkTask task, long next) {
-        await().pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> committed(task, next) == next);
+        await().pollInterval(Duration.ofMillis(5)).until(() -> committed(task, next) == next);
     }
 
     @Override

@@ -28,7 +28,12 @@ public final class Cluster {
 
     /** @throws SettingException when a key store or trust store can't be read */
     public static ElasticsearchClient connect(ConnectionConfig config) {
-        return new ElasticsearchClient(new RestClientTransport(restClient(config), new JacksonJsonpMapper()));
+        return typed(restClient(config));
+    }
+
+    /** Returns the typed client for a connection. */
+    public static ElasticsearchClient typed(RestClient client) {
+        return new ElasticsearchClient(new RestClientTransport(client, new JacksonJsonpMapper()));
     }
 
     /** @throws SettingException when a key store or trust store can't be read */

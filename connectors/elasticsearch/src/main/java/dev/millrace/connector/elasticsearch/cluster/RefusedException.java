@@ -27,6 +27,20 @@ public final class RefusedException extends IOException {
                 status, type, "status " + status + (type.isEmpty() ? "" : ", " + type + ": " + reason));
     }
 
+    public int status() {
+        return status;
+    }
+
+    /** Returns the type of the error; empty for an answer of a proxy. */
+    public String type() {
+        return type;
+    }
+
+    /** Returns whether the server's reason has this text. */
+    public boolean mentions(String text) {
+        return String.valueOf(getMessage()).contains(text);
+    }
+
     /** Returns whether a retry may help. */
     public boolean isTemporary() {
         return Statuses.isTemporary(status) || type.equals("search_context_missing_exception");

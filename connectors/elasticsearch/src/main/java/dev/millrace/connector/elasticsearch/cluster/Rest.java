@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.cluster;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.Closeable;
@@ -8,34 +9,40 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.apache.http.ContentTooLongException;
 import org.apache.http.HttpEntity;
 import org.apache.http.entity.ContentType;
 import org.apache.http.nio.entity.NByteArrayEntity;
 import org.elasticsearch.client.Request;
+import org.elasticsearch.client.RequestOptions;
 import org.elasticsearch.client.Response;
 import org.elasticsearch.client.ResponseException;
 import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests with JSON. The source uses it instead of the typed client, since documents and queries are JSON that it does not
- * interpret. Thread-safe.
- */
+/** Sends requests with JSON that the typed client would have to interpret: documents, queries and mappings. Thread-safe. */
 public final class Rest implements Closeable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** The limit of responses without documents. */
+    private static final int BYTES_MAX = 32 << 20;
+
     /**
      * A response.
      *
-     * @param bytes the size of its text
+     * @param bytes its size, as the limit of {@link #send} counts it
      */
     public record Answer(JsonNode json, long bytes) {}
 
     private final RestClient client;
 
     public Rest(ConnectionConfig config) {
-        client = Cluster.restClient(config);
+        this(Cluster.restClient(config));
+    }
+
+    public Rest(RestClient client) {
+        this.client = client;
     }
 
     /** Returns a path with names in it, which may contain characters that an address can't. */
@@ -49,40 +56,75 @@ public final class Rest implements Closeable {
     }
 
     /**
+     * Returns the mapping of an index.
+     *
+     * @param target the name by which the index was found. A user may have rights for that name only.
+     */
+    public JsonNode mapping(String index, String target) throws IOException {
+        try {
+            return mappings(index).path(index).path("mappings");
+        } catch (RefusedException e) {
+            if (!e.isForMissingRights() || target.equals(index)) {
+                throw e;
+            }
+            return mappings(target).path(index).path("mappings");
+        }
+    }
+
+    private JsonNode mappings(String name) throws IOException {
+        return send("GET", path(name, "_mapping"), Map.of(), null).json();
+    }
+
+    /** Sends a request whose response has no documents. */
+    public Answer send(String method, String path, Map<String, String> parameters, @Nullable JsonNode body)
+            throws IOException {
+        return send(method, path, parameters, body, BYTES_MAX);
+    }
+
+    /**
      * Sends a request and waits for the response.
      *
      * @throws RefusedException for a status other than 2xx
+     * @throws TooLargeException for a response beyond the limit
      * @throws IOException when there was no response
      */
-    public Answer send(String method, String path, Map<String, String> parameters, @Nullable JsonNode body)
+    public Answer send(
+            String method, String path, Map<String, String> parameters, @Nullable JsonNode body, int bytesMax)
             throws IOException {
         Request request = new Request(method, path);
         request.addParameters(parameters);
+        RequestOptions.Builder options = RequestOptions.DEFAULT.toBuilder();
+        options.setHttpAsyncResponseConsumerFactory(() -> new BoundedResponse(bytesMax));
+        request.setOptions(options);
         if (body != null) {
             request.setEntity(new NByteArrayEntity(JSON.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
         }
         try {
-            return answer(client.performRequest(request));
+            return answer(client.performRequest(request), bytesMax);
         } catch (ResponseException e) {
             throw RefusedException.of(e.getResponse().getStatusLine().getStatusCode(), error(e.getResponse()));
+        } catch (IOException e) {
+            // The client wraps the exceptions of its own threads.
+            if (e instanceof StreamConstraintsException
+                    || e instanceof ContentTooLongException
+                    || e.getCause() instanceof ContentTooLongException) {
+                throw new TooLargeException(bytesMax, e);
+            }
+            throw e;
         }
     }
 
-    private static Answer answer(Response response) throws IOException {
+    private static Answer answer(Response response, int bytesMax) throws IOException {
         HttpEntity entity = response.getEntity();
-        if (entity == null) {
-            throw new IOException("the response is empty: is connection.url that of another service?");
-        }
-        try (InputStream content = entity.getContent()) {
-            byte[] text = content.readAllBytes();
-            return new Answer(JSON.readTree(text), text.length);
+        try (InputStream content = entity == null ? InputStream.nullInputStream() : entity.getContent()) {
+            return ExactJson.read(content, bytesMax);
         }
     }
 
     /** A proxy's response may be no JSON. */
     private static JsonNode error(Response response) {
         try {
-            return answer(response).json().path("error");
+            return answer(response, BYTES_MAX).json().path("error");
         } catch (IOException e) {
             return JSON.missingNode();
         }

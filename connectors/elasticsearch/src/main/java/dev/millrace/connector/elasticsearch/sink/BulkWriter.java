@@ -2,10 +2,10 @@ package dev.millrace.connector.elasticsearch.sink;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
-import dev.millrace.connector.elasticsearch.sink.document.Document;
+import dev.millrace.connector.elasticsearch.sink.document.Change;
+import dev.millrace.connector.elasticsearch.sink.document.Footprint;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -23,20 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BulkWriter implements AutoCloseable {
 
-    /** A document and the record that is delivered with it. */
-    private record Entry(Document document, Delivery delivery) {}
-
     private final ElasticsearchSinkConfig.Bulk limits;
     private final List<Lane> lanes = new ArrayList<>();
+    /** The free bytes of the buffer. Each record takes a least part of them, which also limits their number. */
     private final Semaphore room;
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
-    private int nextLane;
 
-    public BulkWriter(ElasticsearchClient client, ElasticsearchSinkConfig config, Refusals refusals) {
+    private final int recordBytesMin;
+    private final int roomBytes;
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final long startedNs = System.nanoTime();
+    private int nextLane;
+    private long waitedNs;
+
+    public BulkWriter(ElasticsearchClient client, Indexes indexes, ElasticsearchSinkConfig config, Refusals refusals) {
         limits = config.bulk();
-        room = new Semaphore(limits.buffered());
+        recordBytesMin = Math.max(1, limits.bufferedBytes() / limits.buffered());
+        roomBytes = Math.min(limits.bufferedBytes(), recordBytesMin * limits.buffered());
+        room = new Semaphore(roomBytes);
         for (int i = 0; i < limits.inFlight(); i++) {
-            lanes.add(new Lane(client, config, refusals, config.connector() + "-bulk-" + i));
+            lanes.add(new Lane(
+                    new BulkSender(client, indexes, config, refusals, this::finish),
+                    config.connector() + "-bulk-" + i));
         }
         lanes.forEach(lane -> lane.thread.start());
     }
@@ -46,12 +53,21 @@ public final class BulkWriter implements AutoCloseable {
      *
      * @throws ConnectException when an earlier document has failed the task, or when there is no room for too long
      */
-    public void add(Document document, Delivery delivery) {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.bufferTimeoutMs());
+    public void add(Delivery delivery) {
+        Change change = delivery.change();
+        delivery.cost((int) Math.min(roomBytes, Math.max(recordBytesMin, Footprint.bytes(change.record()))));
+        if (!room.tryAcquire(delivery.cost())) {
+            awaitRoom(delivery.cost());
+        }
+        lane(change).queue.add(delivery);
+    }
+
+    private void awaitRoom(int bytes) {
+        long startNs = System.nanoTime();
         try {
-            while (!room.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+            while (!room.tryAcquire(bytes, 100, TimeUnit.MILLISECONDS)) {
                 throwIfFailed();
-                if (System.nanoTime() - deadlineNs > 0) {
+                if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(limits.bufferTimeoutMs())) {
                     throw new ConnectException("Elasticsearch has taken no documents for " + limits.bufferTimeoutMs()
                             + " ms (flush.timeout.ms)");
                 }
@@ -60,20 +76,30 @@ public final class BulkWriter implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new ConnectException("stopped while waiting for Elasticsearch", e);
         }
-        lane(document).queue.add(new Entry(document, delivery));
+        waitedNs += System.nanoTime() - startNs;
     }
 
-    private Lane lane(Document document) {
-        int number =
-                document.id() == null ? nextLane++ : 31 * document.index().hashCode() + Objects.hashCode(document.id());
+    /** Returns the time that has passed since the start, without the waits for room. */
+    public long unhinderedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs - waitedNs);
+    }
+
+    private void finish(Delivery delivery) {
+        delivery.done();
+        room.release(delivery.cost());
+    }
+
+    private Lane lane(Change change) {
+        int number = change.id() == null ? nextLane++ : 31 * change.index().hashCode() + Objects.hashCode(change.id());
         return lanes.get(Math.floorMod(number, lanes.size()));
     }
 
     /** @throws ConnectException the error of a document that has failed the task */
     public void throwIfFailed() {
-        RuntimeException failed = failure.get();
+        Throwable failed = failure.get();
         if (failed != null) {
-            throw new ConnectException(String.valueOf(failed.getMessage()), failed);
+            throw new ConnectException(
+                    failed instanceof ConnectException ? failed.getMessage() : failed.toString(), failed);
         }
     }
 
@@ -81,8 +107,8 @@ public final class BulkWriter implements AutoCloseable {
     public void awaitWritten(long timeoutMs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (failure.get() == null && System.nanoTime() - deadlineNs < 0) {
-            if (room.tryAcquire(limits.buffered(), 50, TimeUnit.MILLISECONDS)) {
-                room.release(limits.buffered());
+            if (room.tryAcquire(roomBytes, 50, TimeUnit.MILLISECONDS)) {
+                room.release(roomBytes);
                 return;
             }
         }
@@ -97,28 +123,16 @@ public final class BulkWriter implements AutoCloseable {
     /** Sends the documents of its queue in order. */
     private final class Lane {
 
-        private final BlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
-        private final IdentityHashMap<Document, Delivery> sending = new IdentityHashMap<>();
+        private final BlockingQueue<Delivery> queue = new LinkedBlockingQueue<>();
         private final BulkSender sender;
         private final Thread thread;
         /** A document that did not fit into the last request. */
-        private @Nullable Entry next;
+        private @Nullable Document next;
 
-        private Lane(ElasticsearchClient client, ElasticsearchSinkConfig config, Refusals refusals, String name) {
-            sender = new BulkSender(
-                    client,
-                    config.connection().retries(),
-                    config.requiresAlias(),
-                    refusals,
-                    this::written,
-                    Thread::sleep);
+        private Lane(BulkSender sender, String name) {
+            this.sender = sender;
             thread = new Thread(this::run, name);
             thread.setDaemon(true);
-        }
-
-        private void written(Document document) {
-            Objects.requireNonNull(sending.remove(document)).done();
-            room.release();
         }
 
         private void run() {
@@ -128,35 +142,40 @@ public final class BulkWriter implements AutoCloseable {
                 }
             } catch (InterruptedException e) {
                 // The task has stopped.
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 failure.compareAndSet(null, e);
             }
         }
 
         private List<Document> batch() throws InterruptedException {
-            Entry entry = next == null ? queue.take() : next;
+            Document document = next;
             next = null;
+            while (document == null) {
+                document = sender.prepare(queue.take());
+            }
             List<Document> batch = new ArrayList<>();
             Set<String> changed = new HashSet<>();
             long bytes = 0;
             long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.lingerMs());
-            while (entry != null) {
-                Document document = entry.document();
+            while (document != null) {
                 bytes += document.json().length;
                 // Without versions, a change that is sent again would overtake the next one of its document.
-                boolean isSecondChange =
-                        document.dependsOnOrder() && !changed.add(document.index() + '/' + document.id());
+                boolean isSecondChange = document.change().dependsOnOrder()
+                        && !changed.add(document.change().place());
                 if (!batch.isEmpty() && (isSecondChange || bytes > limits.bytes())) {
-                    next = entry;
+                    next = document;
                     break;
                 }
                 batch.add(document);
-                sending.put(document, entry.delivery());
-                entry = batch.size() < limits.size()
-                        ? queue.poll(Math.max(0, deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS)
-                        : null;
+                document = batch.size() < limits.size() ? poll(deadlineNs) : null;
             }
             return batch;
+        }
+
+        /** Returns null after the deadline, and for a refused record: a run of those must not hold the request back. */
+        private @Nullable Document poll(long deadlineNs) throws InterruptedException {
+            Delivery delivery = queue.poll(Math.max(0, deadlineNs - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return delivery == null ? null : sender.prepare(delivery);
         }
     }
 }

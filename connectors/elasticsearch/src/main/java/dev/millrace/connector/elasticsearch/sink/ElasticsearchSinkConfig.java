@@ -1,14 +1,17 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentMaker.NullValues;
+import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
+import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues;
 import dev.millrace.connector.elasticsearch.sink.document.IndexName;
+import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.values.SettingException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +29,19 @@ public final class ElasticsearchSinkConfig {
      * The limits of bulk requests.
      *
      * @param inFlight the number of requests at the same time
+     * @param bufferedBytes the memory for the records that are not written yet
      */
-    public record Bulk(int size, long bytes, long lingerMs, int inFlight, int buffered, long bufferTimeoutMs) {}
+    public record Bulk(
+            int size, long bytes, long lingerMs, int inFlight, int buffered, int bufferedBytes, long bufferTimeoutMs) {}
+
+    private static final int HEAP_DIVISOR = 8;
 
     private final AbstractConfig settings;
     private final String connector;
     private final ConnectionConfig connection;
     private final ExternalResources external;
-    private final DocumentMaker.Rules documents;
+    private final ChangeMaker.Rules documents;
+    private final int bufferedBytes;
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
     public ElasticsearchSinkConfig(Map<String, String> properties) {
@@ -42,9 +50,10 @@ public final class ElasticsearchSinkConfig {
         connection = new ConnectionConfig(settings);
         external = ExternalResources.of(settings, Objects.requireNonNullElse(properties.get("topics"), ""));
         documents = documents();
+        bufferedBytes = HeapShare.bytes(properties, HEAP_DIVISOR);
     }
 
-    private DocumentMaker.Rules documents() {
+    private ChangeMaker.Rules documents() {
         String stream = choice(Settings.DATA_STREAM_TYPE);
         boolean namesDataStream = !stream.equals("NONE");
         boolean toDataStream = namesDataStream || external.areDataStreams();
@@ -60,7 +69,7 @@ public final class ElasticsearchSinkConfig {
         if (upserts && versionHeader != null) {
             throw new SettingException(Settings.VERSION_HEADER, "versions need write.method=insert");
         }
-        return new DocumentMaker.Rules(
+        return new ChangeMaker.Rules(
                 indexName(namesDataStream ? stream : null),
                 settings.getBoolean(Settings.KEY_IGNORE) || toDataStream,
                 Set.copyOf(settings.getList(Settings.KEY_IGNORE_TOPICS)),
@@ -102,13 +111,22 @@ public final class ElasticsearchSinkConfig {
         return connection;
     }
 
-    public DocumentMaker.Rules documentRules() {
+    public ChangeMaker.Rules documentRules() {
         return documents;
     }
 
     /** Returns whether documents may be written to aliases only. */
     public boolean requiresAlias() {
         return external.areAliases();
+    }
+
+    /** Returns the test for topics whose new fields are left to Elasticsearch. */
+    Predicate<String> ignoresSchema() {
+        if (Boolean.parseBoolean(text(Settings.SCHEMA_IGNORE))) {
+            return topic -> true;
+        }
+        String topics = Objects.requireNonNullElse(text(Settings.SCHEMA_IGNORE_TOPICS), "");
+        return List.of(topics.split("\\s*,\\s*"))::contains;
     }
 
     public Malformed malformed() {
@@ -122,6 +140,7 @@ public final class ElasticsearchSinkConfig {
                 settings.getLong(Settings.LINGER_MS),
                 settings.getInt(Settings.IN_FLIGHT),
                 settings.getInt(Settings.BUFFERED),
+                bufferedBytes,
                 settings.getLong(Settings.FLUSH_TIMEOUT_MS));
     }
 

@@ -17,6 +17,8 @@ public final class Settings {
     static final String MALFORMED = "behavior.on.malformed.documents";
     static final String VERSION_HEADER = "external.version.header";
     static final String COMPACT_MAPS = "compact.map.entries";
+    static final String SCHEMA_IGNORE = "schema.ignore";
+    static final String SCHEMA_IGNORE_TOPICS = "topic.schema.ignore";
 
     static final String DATA_STREAM_TYPE = "data.stream.type";
     static final String DATA_STREAM_DATASET = "data.stream.dataset";
@@ -55,6 +57,18 @@ public final class Settings {
                     List.of(),
                     Importance.LOW,
                     "Topics whose keys are ignored even if " + KEY_IGNORE + " is false, separated by commas.")
+            .define(
+                    SCHEMA_IGNORE,
+                    ConfigDef.Type.STRING,
+                    null,
+                    Importance.LOW,
+                    "With true, Elasticsearch guesses the types of new fields. Default: they are mapped by the records' types.")
+            .define(
+                    SCHEMA_IGNORE_TOPICS,
+                    ConfigDef.Type.STRING,
+                    null,
+                    Importance.LOW,
+                    "Topics for which " + SCHEMA_IGNORE + " is true, separated by commas.")
             .define(
                     WRITE_METHOD,
                     ConfigDef.Type.STRING,
@@ -174,7 +188,7 @@ public final class Settings {
                     20_000,
                     ConfigDef.Range.atLeast(1),
                     Importance.LOW,
-                    "The number of records in memory at which reading pauses.")
+                    "The number of records in memory at which reading pauses. It pauses earlier for large records.")
             .define(
                     FLUSH_TIMEOUT_MS,
                     ConfigDef.Type.LONG,
@@ -185,8 +199,7 @@ public final class Settings {
 
     /** Settings of the widely used sink without a counterpart here. They are accepted, so that its configs can be used. */
     static final List<String> WITHOUT_EFFECT = List.of(
-            "schema.ignore",
-            "topic.schema.ignore",
+            "type.name",
             "drop.invalid.message",
             "flush.synchronously",
             "max.connection.idle.time.ms",

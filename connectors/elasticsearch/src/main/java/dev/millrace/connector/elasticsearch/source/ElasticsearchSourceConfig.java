@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.values.SettingException;
 import java.util.Arrays;
 import java.util.List;
@@ -29,11 +30,15 @@ public final class ElasticsearchSourceConfig {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String SHARD_SEPARATOR = ",";
 
+    /** A document is in memory several times on its way: as response, value and converted record. */
+    private static final int HEAP_DIVISOR = 32;
+
     private final AbstractConfig settings;
     private final ConnectionConfig connection;
     private final String connector;
     private final List<Shard> shards;
     private final @Nullable JsonNode query;
+    private final int documentBytesMax;
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
     public ElasticsearchSourceConfig(Map<String, String> properties) {
@@ -44,6 +49,7 @@ public final class ElasticsearchSourceConfig {
             throw new SettingException(SourceSettings.INDEXES, "name at least one index, or a pattern such as logs-*");
         }
         query = query(ConnectionConfig.text(settings, SourceSettings.QUERY));
+        documentBytesMax = HeapShare.bytes(properties, HEAP_DIVISOR);
         String ofTask = properties.getOrDefault(SourceSettings.TASK_SHARDS, "");
         shards = ofTask.isEmpty()
                 ? List.of()
@@ -122,6 +128,10 @@ public final class ElasticsearchSourceConfig {
 
     int batchRows() {
         return settings.getInt(SourceSettings.BATCH_ROWS);
+    }
+
+    int documentBytesMax() {
+        return documentBytesMax;
     }
 
     boolean hasSchema() {

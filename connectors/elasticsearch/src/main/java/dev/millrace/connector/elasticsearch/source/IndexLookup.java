@@ -4,23 +4,29 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.connector.elasticsearch.task.Warnings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds the indexes that the names and patterns of the settings stand for. Thread-safe. */
 public final class IndexLookup {
 
-    private static final Logger LOG = LoggerFactory.getLogger(IndexLookup.class);
+    /**
+     * These name the index that another was made of: the snapshot's index that is mounted, and the one that was shrunk, split or
+     * cloned. Elasticsearch keeps the latter only for an index with a lifecycle policy.
+     */
+    private static final List<String> ORIGINS = List.of("index.store.snapshot.index_name", "index.resize.source.name");
+
+    private static final String SETTINGS = "index.uuid,index.number_of_shards," + String.join(",", ORIGINS);
 
     /** An index and the name by which it was found. */
     private record Found(String source, boolean isAlias) {}
 
+    private final Warnings warnings = new Warnings();
     private final Rest rest;
     private final List<String> names;
 
@@ -44,7 +50,7 @@ public final class IndexLookup {
                 resolve(name, expression, indexes);
                 rest.send(
                                 "GET",
-                                Rest.path(expression, "_settings", "index.uuid,index.number_of_shards"),
+                                Rest.path(expression, "_settings", SETTINGS),
                                 Map.of("flat_settings", "true", "expand_wildcards", "open,hidden"),
                                 null)
                         .json()
@@ -55,7 +61,7 @@ public final class IndexLookup {
                 if (!e.isForMissingIndex()) {
                     throw e;
                 }
-                LOG.warn("There is no such index, alias or data stream yet: name={}", name);
+                warnings.accept("There is no index, alias or data stream " + name + " yet; check index.names");
             }
         }
         return shards(indexes, settings);
@@ -99,13 +105,19 @@ public final class IndexLookup {
                 return; // Closed, or deleted in the meantime.
             }
             int count = values.path("index.number_of_shards").asInt();
+            List<String> origins = ORIGINS.stream()
+                    .filter(values::has)
+                    .map(setting -> values.get(setting).asText())
+                    .toList();
             for (int number = 0; number < count; number++) {
                 shards.add(new Shard(
                         found.source(),
                         found.isAlias(),
                         index,
                         values.path("index.uuid").asText(),
-                        number));
+                        number,
+                        count,
+                        origins));
             }
         });
         shards.sort(Comparator.comparing(Shard::index).thenComparing(Shard::number));

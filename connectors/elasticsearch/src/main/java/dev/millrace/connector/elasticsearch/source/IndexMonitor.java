@@ -23,6 +23,7 @@ public final class IndexMonitor implements AutoCloseable {
     private final CountDownLatch firstLookup = new CountDownLatch(1);
 
     private volatile @Nullable List<Shard> shards;
+    private boolean isFailing;
 
     /** @param onChange called when there are other shards than before */
     public IndexMonitor(String name, IndexLookup lookup, long intervalMs, Runnable onChange) {
@@ -72,11 +73,13 @@ public final class IndexMonitor implements AutoCloseable {
                 LOG.info("Indexes have changed: shards={}", found.size());
                 onChange.run();
             }
+            isFailing = false;
             return true;
         } catch (IOException | RuntimeException e) {
-            if (!Thread.currentThread().isInterrupted()) {
-                LOG.warn("Indexes can't be listed: error={}", e.toString());
+            if (!isFailing && !Thread.currentThread().isInterrupted()) {
+                LOG.warn("Indexes can't be listed, and the source tries again: {}", e.toString());
             }
+            isFailing = true;
             return false;
         }
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.elasticsearch.source;
 
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
+import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,17 +28,20 @@ public final class ReadingThread implements AutoCloseable {
 
     private final List<ShardReader> readers;
     private final ConnectionConfig.Retries retries;
+    private final Consumer<String> warnings;
     private final BlockingQueue<Page> pages = new ArrayBlockingQueue<>(1);
     private final Map<ShardReader, Integer> failures = new HashMap<>();
     private final Thread thread;
 
     private volatile boolean isCaughtUp;
     private volatile boolean isClosed;
-    private volatile @Nullable RuntimeException failure;
+    private volatile @Nullable Throwable failure;
 
-    public ReadingThread(String name, List<ShardReader> readers, ConnectionConfig.Retries retries) {
+    public ReadingThread(
+            String name, List<ShardReader> readers, ConnectionConfig.Retries retries, Consumer<String> warnings) {
         this.readers = readers;
         this.retries = retries;
+        this.warnings = warnings;
         thread = new Thread(this::run, name);
         thread.setDaemon(true);
     }
@@ -52,9 +57,10 @@ public final class ReadingThread implements AutoCloseable {
      */
     public @Nullable Page poll(long waitMs) throws InterruptedException {
         Page page = pages.poll(waitMs, TimeUnit.MILLISECONDS);
-        RuntimeException failed = failure;
+        Throwable failed = failure;
         if (page == null && failed != null) {
-            throw new ConnectException(String.valueOf(failed.getMessage()), failed);
+            throw new ConnectException(
+                    failed instanceof ConnectException ? failed.getMessage() : failed.toString(), failed);
         }
         return page;
     }
@@ -79,7 +85,7 @@ public final class ReadingThread implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             // The task has stopped.
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if (!isClosed) { // The client throws one when its thread is interrupted.
                 failure = e;
             }
@@ -88,7 +94,7 @@ public final class ReadingThread implements AutoCloseable {
 
     private void read(ShardReader reader) throws InterruptedException {
         try {
-            reader.read(System.currentTimeMillis(), page -> {
+            reader.read(System::currentTimeMillis, page -> {
                 isCaughtUp = false;
                 failures.remove(reader);
                 pages.put(page);
@@ -102,9 +108,19 @@ public final class ReadingThread implements AutoCloseable {
     private void retry(ShardReader reader, IOException error) {
         String index = reader.shard().index();
         if (error instanceof RefusedException refused && refused.isForMissingIndex()) {
-            LOG.warn("Index is deleted or closed: index={}", index);
+            warnings.accept("Index " + index + " is deleted or closed, so nothing more is read from it");
             reader.suspend(System.currentTimeMillis());
             return;
+        }
+        if (error instanceof RefusedException refused && refused.mentions("disable_sequence_numbers")) {
+            throw new ConnectException(
+                    "index " + index
+                            + " has no sequence numbers, by which documents are read; exclude it in index.names,"
+                            + " and set index.disable_sequence_numbers=false in the template of new indexes",
+                    error);
+        }
+        if (error instanceof TooLargeException) {
+            throw new ConnectException("index " + index + " can't be read: " + error.getMessage(), error);
         }
         if (error instanceof RefusedException refused && !refused.isTemporary()) {
             String remedy = refused.isForMissingRights()
@@ -118,7 +134,11 @@ public final class ReadingThread implements AutoCloseable {
                     "index " + index + ": given up after " + retries.max() + " retries (max.retries): " + error, error);
         }
         long pauseMs = retries.pauseMs(count, ThreadLocalRandom.current().nextDouble());
-        LOG.warn(
+        if (count == ConnectionConfig.Retries.FAILURES_TO_WARN) {
+            LOG.warn(
+                    "Index {} can't be read, and the source waits until this is resolved: {}", index, error.toString());
+        }
+        LOG.info(
                 "Reading again: index={} shard={} failures={} pauseMs={} error={}",
                 index,
                 reader.shard().number(),

@@ -1,14 +1,19 @@
 package dev.millrace.connector.elasticsearch.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig.Metadata;
 import dev.millrace.connector.elasticsearch.source.mapping.DocumentReader;
 import dev.millrace.connector.elasticsearch.source.mapping.Findings;
 import dev.millrace.connector.elasticsearch.source.mapping.Hit;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.header.ConnectHeaders;
@@ -18,19 +23,28 @@ import org.jspecify.annotations.Nullable;
 /** Converts the hits of a shard to records. One thread. */
 final class RecordMaker {
 
+    /** The embeddings of fields of the type semantic_text, which come with the vectors and are no part of the document. */
+    private static final String INFERENCE_FIELDS = "_inference_fields";
+
+    /** A hit, and the position to store with its record. */
+    record Placed(JsonNode hit, Position position) {}
+
     private final Shard shard;
     private final ElasticsearchSourceConfig config;
     private final String topic;
     private final boolean addsFields;
+    private final Findings findings;
 
     private @Nullable JsonNode mapping;
+    private Map<String, Schema> widened = Map.of();
     private DocumentReader reader;
 
-    RecordMaker(Shard shard, ElasticsearchSourceConfig config) {
+    RecordMaker(Shard shard, ElasticsearchSourceConfig config, Consumer<String> warnings) {
         this.shard = shard;
         this.config = config;
         this.topic = config.topic(shard);
         this.addsFields = config.metadata() == Metadata.FIELDS;
+        this.findings = new Findings(shard.index(), warnings);
         this.reader = DocumentReader.schemaless(addsFields);
     }
 
@@ -42,17 +56,37 @@ final class RecordMaker {
     void mapping(JsonNode current) {
         if (!current.equals(mapping)) {
             mapping = current;
-            reader = DocumentReader.of(topic, current, config.arrays(), addsFields);
+            reader = DocumentReader.of(topic, current, config.arrays(), widened, addsFields);
         }
     }
 
-    /** @param findings receives what can't be converted */
-    SourceRecord record(JsonNode json, Position position, Findings findings) {
-        JsonNode source = json.path("_source");
-        if (!source.isObject()) {
+    /**
+     * Converts a page. A field that has to be widened is widened for the whole page.
+     *
+     * @throws ConnectException in one line, when a document can't be converted
+     */
+    List<SourceRecord> records(List<Placed> hits) {
+        while (true) {
+            List<SourceRecord> records = new ArrayList<>(hits.size());
+            hits.forEach(placed -> records.add(record(placed.hit(), placed.position())));
+            String message = findings.message();
+            if (message != null) {
+                throw new ConnectException("index " + shard.index() + ": " + message);
+            }
+            if (mapping == null || widened.equals(findings.widened())) {
+                return records;
+            }
+            widened = findings.widened();
+            reader = DocumentReader.of(topic, mapping, config.arrays(), widened, addsFields);
+        }
+    }
+
+    private SourceRecord record(JsonNode json, Position position) {
+        if (!(json.path("_source") instanceof ObjectNode source)) {
             throw new ConnectException(
                     "index " + shard.index() + " does not keep the source of documents (_source); it can't be read");
         }
+        source.remove(INFERENCE_FIELDS);
         Set<String> ignored = new HashSet<>();
         json.path("_ignored").forEach(field -> ignored.add(field.asText()));
         Hit hit = new Hit(

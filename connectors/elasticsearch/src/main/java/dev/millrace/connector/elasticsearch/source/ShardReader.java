@@ -1,35 +1,26 @@
 package dev.millrace.connector.elasticsearch.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
-import dev.millrace.connector.elasticsearch.source.mapping.Findings;
 import dev.millrace.connector.elasticsearch.source.reading.IncrementingField;
-import dev.millrace.connector.elasticsearch.source.reading.PageSize;
+import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Searches;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.apache.http.ContentTooLongException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a shard in rounds. A round finds the last document to read, waits until all documents before it are searchable, and reads
  * pages up to it from a point in time. After an error, the next call goes on after the last page. One thread.
  */
 public final class ShardReader {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ShardReader.class);
-
-    private static final String KEEP_ALIVE = "2m";
-    private static final long PAGE_BYTES = 4L << 20;
 
     /** The number of pages after which other shards have their turn. */
     private static final int PAGES_MAX = 50;
@@ -41,11 +32,12 @@ public final class ShardReader {
 
     private final Shard shard;
     private final ElasticsearchSourceConfig config;
-    private final Rest rest;
+    private final ShardClient client;
     private final RecordMaker records;
-    private final PageSize size;
+    private final Consumer<String> warnings;
 
     private @Nullable Searches searches;
+    private @Nullable Origin origin;
     /** The last document that was read. */
     private @Nullable Position position;
     /** The last document of the round; null between two rounds. */
@@ -54,14 +46,24 @@ public final class ShardReader {
     private long dueAtMs;
     private boolean isCaughtUp;
 
-    /** @param position the last document that was read; null for none */
-    public ShardReader(Shard shard, ElasticsearchSourceConfig config, Rest rest, @Nullable Position position) {
+    /**
+     * @param position the last document that was read; null for none
+     * @param origin null unless the shard succeeds one that was read
+     */
+    public ShardReader(
+            Shard shard,
+            ElasticsearchSourceConfig config,
+            Rest rest,
+            @Nullable Position position,
+            @Nullable Origin origin,
+            Consumer<String> warnings) {
         this.shard = shard;
         this.config = config;
-        this.rest = rest;
+        this.client = new ShardClient(shard, config, rest);
+        this.records = new RecordMaker(shard, config, warnings);
         this.position = position;
-        this.records = new RecordMaker(shard, config);
-        this.size = new PageSize(config.batchRows(), PAGE_BYTES);
+        this.origin = origin;
+        this.warnings = warnings;
     }
 
     Shard shard() {
@@ -90,170 +92,116 @@ public final class ShardReader {
     }
 
     /**
-     * Reads the pages that are due.
+     * Takes the step that is due: begins a round, or reads its pages.
      *
+     * @param clock the time in milliseconds
      * @throws ConnectException in one line, when the task has to fail
      */
-    void read(long nowMs, Pages pages) throws IOException, InterruptedException {
-        Searches all = searches == null ? searches() : searches;
+    void read(LongSupplier clock, Pages pages) throws IOException, InterruptedException {
+        Searches all = searches == null ? begin() : searches;
         searches = all;
         if (all == null) {
-            suspend(nowMs);
+            suspend(clock.getAsLong());
             return;
         }
-        Position last = end;
-        if (last == null) {
-            last = last(all, nowMs);
-            if (last == null) {
-                finishRound(nowMs);
+        if (end == null) {
+            end = last(all, clock.getAsLong());
+            if (end != null) {
+                isCaughtUp = false;
+                // Also for old dates: a writer that lags may still add a document before the last one.
+                dueAtMs = clock.getAsLong() + config.delayMs();
                 return;
             }
-            isCaughtUp = false;
-            end = last;
-            dueAtMs = all.hasClock() ? nowMs : nowMs + config.delayMs();
-            if (dueAtMs > nowMs) {
-                return;
-            }
+        } else if (!readPages(all, end, pages)) {
+            return;
         }
-        if (readPages(all, last, pages)) {
-            end = null;
-            finishRound(nowMs);
-        }
-    }
-
-    private void finishRound(long nowMs) {
+        end = null;
         isCaughtUp = true;
-        dueAtMs = nowMs + config.pollIntervalMs();
+        dueAtMs = clock.getAsLong() + config.pollIntervalMs();
     }
 
     /** Returns null while the index has no mapping for the incrementing field. */
-    private @Nullable Searches searches() throws IOException {
+    private @Nullable Searches begin() throws IOException {
         String name = config.field();
-        if (name == null) {
-            return new Searches(shard, null, config.query());
+        IncrementingField field = null;
+        if (name != null) {
+            String type = client.type(name);
+            if (type == null) {
+                warnings.accept("Index " + shard.index() + " has no field " + name
+                        + ", so nothing is read from it; check incrementing.field.name");
+                return null;
+            }
+            try {
+                field = new IncrementingField(name, type);
+            } catch (IllegalArgumentException e) {
+                throw new ConnectException("index " + shard.index() + ": " + e.getMessage(), e);
+            }
         }
-        JsonNode types = rest.send("GET", Rest.path(shard.target(), "_field_caps"), Map.of("fields", name), null)
-                .json()
-                .path("fields")
-                .path(name);
-        if (types.isEmpty()) {
-            LOG.warn("Index has no such field, and nothing is read from it: index={} field={}", shard.index(), name);
-            return null;
+        Searches all = new Searches(shard, field, config.query());
+        if (origin != null) {
+            origin = confirmed(origin, all);
+            position = position == null ? origin.start() : position;
         }
-        try {
-            return new Searches(
-                    shard, new IncrementingField(name, types.fieldNames().next()), config.query());
-        } catch (IllegalArgumentException e) {
-            throw new ConnectException("index " + shard.index() + ": " + e.getMessage(), e);
+        return all;
+    }
+
+    private Origin confirmed(Origin stored, Searches all) throws IOException {
+        List<JsonNode> hits = all.hasKnownOrder() ? client.searchIndex(all.byIds(stored.lastIds())) : List.of();
+        Origin confirmed = stored.confirmedBy(hits.stream()
+                .map(hit -> new Origin.Witness(all.position(hit), routing(hit)))
+                .toList());
+        if (position == null && confirmed.offsetCount() < stored.offsetCount()) {
+            warnings.accept(
+                    "Index " + shard.index() + " succeeds " + stored.name() + ", whose offsets don't all fit it,"
+                            + " so documents are read again; let sinks replace records by their key");
         }
+        return confirmed;
+    }
+
+    private static String routing(JsonNode hit) {
+        return hit.path(hit.has("_routing") ? "_routing" : "_id").asText();
     }
 
     private @Nullable Position last(Searches all, long nowMs) throws IOException {
-        JsonNode hit = hits(rest.send(
-                        "POST",
-                        Rest.path(shard.target(), "_search"),
-                        Map.of("preference", preference(), "allow_partial_search_results", "false"),
-                        all.last(position, nowMs - config.delayMs())))
-                .path(0);
-        if (hit.isMissingNode()) {
-            return null;
-        }
-        Position last = all.position(hit);
-        return last.isAfter(position) ? last : null;
-    }
-
-    private String preference() {
-        return "_shards:" + shard.number();
-    }
-
-    /** A response with errors of single shards would leave out documents. */
-    private static JsonNode hits(Rest.Answer answer) throws IOException {
-        if (answer.json().path("timed_out").asBoolean()
-                || answer.json().path("_shards").path("failed").asInt() > 0) {
-            throw new IOException("a search was incomplete");
-        }
-        return answer.json().path("hits").path("hits");
+        List<JsonNode> hits = client.searchShard(all.last(position, nowMs));
+        Position last = hits.isEmpty() ? null : all.position(hits.get(0));
+        return last != null && last.isAfter(position) ? last : null;
     }
 
     /** Returns whether the round is finished. */
     private boolean readPages(Searches all, Position last, Pages pages) throws IOException, InterruptedException {
-        String pit = rest.send(
-                        "POST",
-                        Rest.path(shard.target(), "_pit"),
-                        Map.of("keep_alive", KEEP_ALIVE, "preference", preference()),
-                        null)
-                .json()
-                .path("id")
-                .asText();
+        String pit = client.openPointInTime();
         try {
             if (records.needsMapping()) {
                 // After the point in time is open, so that each of its documents is covered.
-                records.mapping(rest.send("GET", Rest.path(shard.target(), "_mapping"), Map.of(), null)
-                        .json()
-                        .path(shard.index())
-                        .path("mappings"));
+                records.mapping(client.mapping());
             }
             for (int page = 1; page <= PAGES_MAX; page++) {
-                int documents = size.documents();
-                // One more document tells whether this is the last page.
-                List<JsonNode> hits = search(all, all.page(pit, KEEP_ALIVE, position, last, documents + 1), last);
-                boolean isLast = hits.size() <= documents;
-                if (!hits.isEmpty()) {
-                    pages.accept(new Page(
-                            records(all, isLast ? hits : hits.subList(0, documents)), isLast || page == PAGES_MAX));
+                ShardClient.Hits hits = client.page(all, pit, position, last);
+                List<SourceRecord> converted = records(all, hits.documents());
+                if (!converted.isEmpty()) {
+                    // The origin may have had all documents of the following pages.
+                    pages.accept(new Page(converted, hits.isLast() || page == PAGES_MAX || origin != null));
                 }
-                if (isLast) {
+                if (hits.isLast()) {
                     return true;
                 }
             }
             return false;
         } finally {
-            close(pit);
-        }
-    }
-
-    /** Returns the documents of a page that belong to the round. */
-    private List<JsonNode> search(Searches all, JsonNode search, Position last) throws IOException {
-        try {
-            Rest.Answer answer = rest.send("POST", "/_search", Map.of("allow_partial_search_results", "false"), search);
-            List<JsonNode> hits = new ArrayList<>();
-            hits(answer).forEach(hits::add);
-            size.received(hits.size(), answer.bytes());
-            hits.removeIf(hit -> all.position(hit).isLaterChange(last));
-            return hits;
-        } catch (ContentTooLongException e) {
-            if (size.shrink()) {
-                throw e;
-            }
-            throw new ConnectException(
-                    "index " + shard.index() + " has a document that is too large to receive: " + e.getMessage(), e);
+            client.close(pit);
         }
     }
 
     private List<SourceRecord> records(Searches all, List<JsonNode> hits) {
-        List<SourceRecord> converted = new ArrayList<>(hits.size());
-        Findings findings = new Findings();
+        List<RecordMaker.Placed> unread = new ArrayList<>(hits.size());
         for (JsonNode hit : hits) {
-            converted.add(records.record(hit, all.position(hit), findings));
+            Position own = all.position(hit);
+            position = own.following(position);
+            if (origin == null || !origin.hasRead(own, routing(hit))) {
+                unread.add(new RecordMaker.Placed(hit, position));
+            }
         }
-        String message = findings.message();
-        if (message != null) {
-            throw new ConnectException("index " + shard.index() + ": " + message);
-        }
-        position = all.position(hits.get(hits.size() - 1));
-        return converted;
-    }
-
-    /** The point in time ends by itself if this fails. */
-    private void close(String pit) {
-        try {
-            rest.send(
-                    "DELETE",
-                    "/_pit",
-                    Map.of(),
-                    JsonNodeFactory.instance.objectNode().put("id", pit));
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("Point in time not closed: index={} error={}", shard.index(), e.toString());
-        }
+        return records.records(unread);
     }
 }

@@ -2,186 +2,229 @@ package dev.millrace.connector.elasticsearch.sink.document;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
+import dev.millrace.connector.elasticsearch.sink.mapping.FieldType;
+import dev.millrace.connector.elasticsearch.sink.mapping.MappedField;
+import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.JsonReader;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.UnavailableValue;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.data.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values of records as JSON. Dates, times and moments are ISO 8601 text, which Elasticsearch recognises as dates; decimals
- * are numbers; bytes are Base64. Stateless.
+ * Writes the document of one change. Walks its value beside the index's mapping: gives each field a form that its mapping
+ * takes, and collects the fields that have no mapping yet.
  */
-@SuppressWarnings("JavaUtilDate") // Connect's logical types are java.util.Date by contract.
-final class DocumentJson {
+public final class DocumentJson {
 
     /** The field for the event time in data streams. */
     static final String TIMESTAMP = "@timestamp";
 
     private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonWriter WRITER = new JsonWriter(ValueText.COMPACT, JsonWriter.Option.FINITE_NUMBERS);
 
-    /** Writes the contents of a document. */
-    private interface Contents {
-        void write(JsonGenerator json) throws IOException, DocumentException;
-    }
+    /** Elasticsearch's limit, less room for sign, point and exponent. Its own refusal does not name the field. */
+    private static final int DIGITS_MAX = StreamReadConstraints.DEFAULT_MAX_NUM_LEN - 20;
 
+    private final Change change;
     private final boolean compactsMaps;
+    private final NewFields newFields;
+    private final Consumer<String> warnings;
+
+    /** An upsert merges objects, and replaces an array as a whole. */
+    private int arrayDepth;
 
     /** @param compactsMaps whether a map with keys other than text becomes an object, instead of a list of keys and values */
-    DocumentJson(boolean compactsMaps) {
+    public DocumentJson(Change change, boolean compactsMaps, NewFields newFields, Consumer<String> warnings) {
+        this.change = change;
         this.compactsMaps = compactsMaps;
+        this.newFields = newFields;
+        this.warnings = warnings;
     }
 
-    /**
-     * Writes a value.
-     *
-     * @throws DocumentException for a number that JSON does not have
-     */
-    byte[] write(@Nullable Schema schema, Object value) throws DocumentException {
-        return bytes(json -> write(json, schema, value));
-    }
-
-    /**
-     * Writes a struct or map with this {@value #TIMESTAMP}.
-     *
-     * @throws DocumentException for a number that JSON does not have
-     */
-    byte[] write(Object fields, Object timestamp) throws DocumentException {
-        return bytes(json -> {
-            json.writeStartObject();
-            json.writeFieldName(TIMESTAMP);
-            write(json, null, timestamp);
-            if (fields instanceof Struct struct) {
-                for (Field field : struct.schema().fields()) {
-                    writeField(json, field.name(), field.schema(), struct.get(field));
-                }
-            } else {
-                for (Map.Entry<?, ?> entry : ((Map<?, ?>) fields).entrySet()) {
-                    writeField(json, String.valueOf(entry.getKey()), null, entry.getValue());
-                }
-            }
-            json.writeEndObject();
-        });
-    }
-
-    private void writeField(JsonGenerator json, String name, @Nullable Schema schema, @Nullable Object value)
-            throws IOException, DocumentException {
-        if (!name.equals(TIMESTAMP)) {
-            json.writeFieldName(name);
-            write(json, schema, value);
-        }
-    }
-
-    private static byte[] bytes(Contents contents) throws DocumentException {
+    /** @throws DocumentException naming a field that can't be written */
+    public byte[] write(MappedField mapping) throws DocumentException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
-            contents.write(json);
+            Object fields = fit(change.record().valueSchema(), change.record().value(), mapping);
+            WRITER.write(json, null, withTimestamp(fields));
+        } catch (ValueException e) {
+            throw new DocumentException(e.getMessage());
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // Memory does not fail.
+            throw new UncheckedIOException("writing to memory can't fail", e);
         }
         return bytes.toByteArray();
     }
 
-    private void write(JsonGenerator json, @Nullable Schema schema, @Nullable Object value)
-            throws IOException, DocumentException {
-        if (value == null) {
-            json.writeNull();
-        } else if (value instanceof Struct struct) {
-            writeStruct(json, struct);
-        } else if (value instanceof Map<?, ?> map) {
-            writeMap(json, schema, map);
-        } else if (value instanceof Collection<?> list) {
-            json.writeStartArray();
+    private @Nullable Object withTimestamp(@Nullable Object fields) {
+        if (change.timestamp() == null || !(fields instanceof Map<?, ?> others)) {
+            return fields;
+        }
+        Map<Object, @Nullable Object> all = new LinkedHashMap<>();
+        all.put(TIMESTAMP, change.timestamp());
+        others.forEach(all::putIfAbsent);
+        return all;
+    }
+
+    /** Returns the Java value to write. */
+    private @Nullable Object fit(@Nullable Schema schema, @Nullable Object value, MappedField field)
+            throws ValueException {
+        if (!ValueText.isNested(value)) {
+            return scalar(schema, value, field);
+        }
+        if (value instanceof Struct struct) {
+            return struct(struct, field);
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map(schema != null && schema.type() == Schema.Type.MAP ? schema : null, map, field);
+        }
+        Schema elementSchema = schema != null && schema.type() == Schema.Type.ARRAY ? schema.valueSchema() : null;
+        List<@Nullable Object> elements = new ArrayList<>();
+        if (value instanceof Collection<?> list) {
+            arrayDepth++;
             for (Object element : list) {
-                write(json, schema == null ? null : schema.valueSchema(), element);
+                elements.add(fit(elementSchema, element, field));
             }
-            json.writeEndArray();
-        } else if (value instanceof Date date) {
-            json.writeString(text(schema, date));
-        } else if (value instanceof byte[] bytes) {
-            json.writeBinary(bytes);
-        } else if (value instanceof ByteBuffer buffer) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.duplicate().get(bytes);
-            json.writeBinary(bytes);
-        } else {
-            writeScalar(json, value);
+            arrayDepth--;
         }
+        return elements;
     }
 
-    private void writeStruct(JsonGenerator json, Struct struct) throws IOException, DocumentException {
-        json.writeStartObject();
+    private Map<String, @Nullable Object> struct(Struct struct, MappedField parent) throws ValueException {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (Field field : struct.schema().fields()) {
-            json.writeFieldName(field.name());
-            write(json, field.schema(), struct.get(field));
+            put(fields, field.name(), field.schema(), Fields.value(struct, field), parent);
         }
-        json.writeEndObject();
+        return fields;
     }
 
-    private void writeMap(JsonGenerator json, @Nullable Schema schema, Map<?, ?> map)
-            throws IOException, DocumentException {
+    private Object map(@Nullable Schema schema, Map<?, ?> map, MappedField parent) throws ValueException {
         Schema keySchema = schema == null ? null : schema.keySchema();
         Schema valueSchema = schema == null ? null : schema.valueSchema();
         if (compactsMaps || map.keySet().stream().allMatch(String.class::isInstance)) {
-            json.writeStartObject();
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeFieldName(String.valueOf(entry.getKey()));
-                write(json, valueSchema, entry.getValue());
+                put(fields, name(keySchema, entry.getKey()), valueSchema, entry.getValue(), parent);
             }
-            json.writeEndObject();
-            return;
+            return fields;
         }
-        json.writeStartArray();
+        List<Object> entries = new ArrayList<>();
+        arrayDepth++;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            json.writeStartObject();
-            json.writeFieldName("key");
-            write(json, keySchema, entry.getKey());
-            json.writeFieldName("value");
-            write(json, valueSchema, entry.getValue());
-            json.writeEndObject();
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            put(fields, "key", keySchema, entry.getKey(), parent);
+            put(fields, "value", valueSchema, entry.getValue(), parent);
+            entries.add(fields);
         }
-        json.writeEndArray();
+        arrayDepth--;
+        return entries;
     }
 
-    private static void writeScalar(JsonGenerator json, Object value) throws IOException, DocumentException {
-        if (value instanceof Boolean truth) {
-            json.writeBoolean(truth);
-        } else if (value instanceof BigDecimal decimal) {
-            json.writeNumber(decimal);
-        } else if (value instanceof Double || value instanceof Float) {
-            double number = ((Number) value).doubleValue();
-            if (!Double.isFinite(number)) {
-                throw new DocumentException(value + " is no number in JSON; filter it out, or write null");
+    /** Returns the name of the field for a map's key. */
+    static String name(@Nullable Schema schema, @Nullable Object key) throws ValueException {
+        return key == null ? "null" : ValueText.COMPACT.of(schema, key);
+    }
+
+    private void put(
+            Map<String, @Nullable Object> fields,
+            String name,
+            @Nullable Schema schema,
+            @Nullable Object value,
+            MappedField parent)
+            throws ValueException {
+        try {
+            if (fields.containsKey(name)) {
+                throw new ValueException("is the name of two keys of a map");
             }
-            json.writeNumber(value.toString());
-        } else if (value instanceof Number number) {
-            json.writeNumber(number.toString());
-        } else {
-            json.writeString(value.toString());
+            if (!change.replacesByKey() || !UnavailableValue.is(value)) {
+                fields.put(name, fit(schema, value, parent.child(name)));
+            } else if (change.action() != Action.UPSERT || arrayDepth > 0) {
+                throw new ValueException(UnavailableValue.REASON + ", or write.method=upsert");
+            }
+        } catch (ValueException e) {
+            throw e.in(name);
         }
     }
 
-    private static String text(@Nullable Schema schema, Date date) {
-        Instant instant = Instant.ofEpochMilli(date.getTime());
-        String type = schema == null ? null : schema.name();
-        if (org.apache.kafka.connect.data.Date.LOGICAL_NAME.equals(type)) {
-            return instant.atOffset(ZoneOffset.UTC).toLocalDate().toString();
+    private @Nullable Object scalar(@Nullable Schema schema, @Nullable Object value, MappedField field)
+            throws ValueException {
+        if (field.isNew()) {
+            // An upsert would keep the keys that a later document of JSON lacks.
+            newFields.add(field, FieldType.of(schema, value, change.action() != Action.UPSERT));
         }
-        if (Time.LOGICAL_NAME.equals(type)) {
-            return LocalTime.ofNanoOfDay(Math.floorMod(date.getTime(), 86_400_000L) * 1_000_000)
-                    .toString();
+        LogicalType logical = LogicalType.of(schema);
+        if (value == null) {
+            return null;
         }
-        return instant.toString();
+        if (logical != null && field.needsEncoded(logical)) {
+            warn(field, "so it gets Debezium's encoding instead of a date, time or decimal; write to a new index");
+            return value instanceof Struct parts ? struct(parts, field) : value;
+        }
+        if (value instanceof String text && logical != LogicalType.ISO_DATE) {
+            return logical == LogicalType.JSON ? document(text, field) : text;
+        }
+        Object converted = ConnectValues.toJava(schema, value);
+        return converted instanceof Number number ? number(number, field) : converted;
+    }
+
+    /** Returns JSON as a document, if its field takes one. A string and null keep their text, which tells them from others. */
+    private @Nullable Object document(String text, MappedField field) throws ValueException {
+        if (!field.isObject() || (field.isDisabled() && change.action() == Action.UPSERT)) {
+            return text;
+        }
+        Object document;
+        try {
+            document = JsonReader.read(text);
+        } catch (ValueException e) {
+            if (field.isDisabled()) {
+                return text; // Such as a name twice, which PostgreSQL's type json allows.
+            }
+            throw e;
+        }
+        return field.isDisabled() && (document == null || document instanceof String)
+                ? text
+                : fit(null, document, field);
+    }
+
+    private Object number(Number number, MappedField field) throws ValueException {
+        if (number instanceof BigDecimal decimal && decimal.precision() > DIGITS_MAX) {
+            throw new ValueException("has more than " + DIGITS_MAX + " digits, which Elasticsearch does not take");
+        }
+        if (!field.holds(number)) {
+            warn(
+                    field,
+                    "so searches and sums use rounded numbers, though the documents keep all digits;"
+                            + " map it as double, scaled_float or keyword in the template of a new index");
+        }
+        // An upsert stores each number with a fraction as a double. A field for numbers also takes their text.
+        boolean wouldBeRounded = change.action() == Action.UPSERT
+                && number instanceof BigDecimal
+                && Numbers.exactFloat64(number) == null;
+        return wouldBeRounded ? number.toString() : number;
+    }
+
+    private void warn(MappedField field, String consequence) {
+        warnings.accept("Field " + field.path() + " of index " + change.index() + " has the type " + field.type() + ", "
+                + consequence);
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.ValueException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -9,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +29,11 @@ public final class IndexName {
     }
 
     private final List<Part> parts = new ArrayList<>();
+    private final boolean hasFields;
 
     /** @throws IllegalArgumentException for an unknown placeholder or a wrong pattern */
     public IndexName(String format) {
+        hasFields = format.contains("${field:");
         Matcher placeholder = PLACEHOLDER.matcher(format);
         int start = 0;
         while (placeholder.find()) {
@@ -82,6 +87,11 @@ public final class IndexName {
                 placeholder + " is unknown; there are ${topic}, ${timestamp:yyyy.MM.dd} and ${field:NAME}");
     }
 
+    /** Returns whether the values of records are part of names. */
+    public boolean hasFields() {
+        return hasFields;
+    }
+
     /** Returns the name for a record, in lower case as Elasticsearch requires it. */
     public String of(SinkRecord record) throws DocumentException {
         StringBuilder name = new StringBuilder();
@@ -100,10 +110,14 @@ public final class IndexName {
     }
 
     private static String field(SinkRecord record, String name) throws DocumentException {
-        Object value = Fields.find(record.value(), name);
-        if (value == null) {
+        SchemaAndValue field = Fields.find(record.value(), name);
+        if (field == null || field.value() == null) {
             throw new DocumentException("field '" + name + "' is missing, which the name of its index needs");
         }
-        return value.toString();
+        try {
+            return KeyText.of(field.schema(), field.value());
+        } catch (ValueException e) {
+            throw new DocumentException(e.in(name).getMessage());
+        }
     }
 }

@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a field as an array, also if a document has one value without an array. */
 final class ArrayReader implements FieldReader {
 
+    private final String path;
     private final FieldReader element;
     private final Schema schema;
 
-    ArrayReader(FieldReader element) {
+    ArrayReader(String path, FieldReader element) {
+        this.path = path;
         this.element = element;
         this.schema = SchemaBuilder.array(element.schema()).optional().build();
     }
@@ -24,28 +27,21 @@ final class ArrayReader implements FieldReader {
 
     @Override
     public Object read(JsonNode value, Findings findings) {
-        List<Object> values = new ArrayList<>();
-        for (JsonNode node : elements(value)) {
-            Object converted = element.read(node, findings);
-            if (converted != null) {
-                values.add(converted);
-            }
-        }
+        List<@Nullable Object> values = new ArrayList<>();
+        addConverted(value, values, findings);
         return values;
     }
 
-    /** Returns the values as Elasticsearch sees them: without nulls, and arrays within the array as part of it. */
-    static List<JsonNode> elements(JsonNode value) {
-        List<JsonNode> elements = new ArrayList<>();
-        add(value, elements);
-        return elements;
-    }
-
-    private static void add(JsonNode value, List<JsonNode> elements) {
-        if (value.isArray()) {
-            value.forEach(element -> add(element, elements));
-        } else if (!value.isNull()) {
-            elements.add(value);
+    private void addConverted(JsonNode value, List<@Nullable Object> values, Findings findings) {
+        if (!value.isArray()) {
+            values.add(value.isNull() ? null : element.read(value, findings));
+            return;
+        }
+        for (JsonNode node : value) {
+            if (node.isArray()) {
+                findings.loses(path, "arrays in arrays, which are read as one array");
+            }
+            addConverted(node, values, findings);
         }
     }
 }

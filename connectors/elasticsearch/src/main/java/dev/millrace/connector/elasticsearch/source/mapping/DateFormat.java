@@ -1,5 +1,9 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -7,6 +11,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.SignStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
@@ -48,8 +53,14 @@ final class DateFormat {
         Instant parse(String text);
     }
 
-    private static final DateTimeFormatter ISO_FORMATTER =
-            formatter("yyyy[-MM[-dd['T'HH[:mm[:ss]]]]]", "[,n]", "[XXX][XX][X]");
+    /** A year has four digits, which tells it from a number of milliseconds. */
+    private static final DateTimeFormatter ISO_FORMATTER = formatter(new DateTimeFormatterBuilder()
+            .appendValue(ChronoField.YEAR, 4, 4, SignStyle.NORMAL)
+            .appendPattern("[-MM[-dd['T'HH[:mm[:ss]]]]]")
+            .optionalStart()
+            .appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true)
+            .optionalEnd()
+            .appendPattern("[XXXXX][XXX][XX][X]"));
 
     private final List<Parser> parsers;
 
@@ -76,8 +87,8 @@ final class DateFormat {
             return DateFormat::iso;
         }
         return switch (name) {
-            case "epoch_millis" -> text -> Instant.ofEpochMilli(Long.parseLong(text));
-            case "epoch_second" -> text -> Instant.ofEpochSecond(Long.parseLong(text));
+            case "epoch_millis" -> text -> sinceEpoch(text, 3);
+            case "epoch_second" -> text -> sinceEpoch(text, 0);
             case "basic_date" -> pattern("yyyyMMdd");
             case "basic_date_time" -> pattern("yyyyMMdd'T'HHmmss.SSSX");
             case "basic_date_time_no_millis" -> pattern("yyyyMMdd'T'HHmmssX");
@@ -87,22 +98,28 @@ final class DateFormat {
 
     private static @Nullable Parser pattern(String pattern) {
         try {
-            DateTimeFormatter formatter = formatter(pattern, "", "");
+            DateTimeFormatter formatter = formatter(new DateTimeFormatterBuilder().appendPattern(pattern));
             return text -> instant(formatter.parse(text));
         } catch (IllegalArgumentException e) {
             return null; // Elasticsearch has accepted it, so it is none of Java's.
         }
     }
 
-    private static DateTimeFormatter formatter(String pattern, String fraction, String zone) {
-        DateTimeFormatterBuilder builder = new DateTimeFormatterBuilder().appendPattern(pattern);
-        if (!fraction.isEmpty()) {
-            builder.optionalStart()
-                    .appendFraction(ChronoField.NANO_OF_SECOND, 1, 9, true)
-                    .optionalEnd();
+    /** @param digits the digits of the number that are a fraction of a second */
+    private static Instant sinceEpoch(String text, int digits) {
+        try {
+            BigDecimal seconds = Numbers.toDecimal(text).movePointLeft(digits);
+            BigDecimal whole = seconds.setScale(0, RoundingMode.FLOOR);
+            return Instant.ofEpochSecond(
+                    whole.longValueExact(),
+                    seconds.subtract(whole).movePointRight(9).longValue());
+        } catch (ValueException e) {
+            throw new DateTimeException("no number", e);
         }
-        return builder.appendPattern(zone)
-                .parseDefaulting(ChronoField.MONTH_OF_YEAR, 1)
+    }
+
+    private static DateTimeFormatter formatter(DateTimeFormatterBuilder builder) {
+        return builder.parseDefaulting(ChronoField.MONTH_OF_YEAR, 1)
                 .parseDefaulting(ChronoField.DAY_OF_MONTH, 1)
                 .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
                 .parseDefaulting(ChronoField.MINUTE_OF_HOUR, 0)
@@ -126,7 +143,7 @@ final class DateFormat {
         for (Parser parser : parsers) {
             try {
                 return parser.parse(text);
-            } catch (DateTimeException | NumberFormatException e) {
+            } catch (DateTimeException | ArithmeticException e) {
                 // In another format, or in none.
             }
         }

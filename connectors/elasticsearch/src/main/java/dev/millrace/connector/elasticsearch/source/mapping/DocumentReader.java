@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connector.values.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,10 +35,12 @@ public final class DocumentReader {
      * @param name the name of the schema
      * @param mapping the index's mapping
      * @param arrays the paths of fields that have several values
+     * @param widened the {@linkplain Findings#widened schemas} that fields need instead of those of their mapping
      * @param addsMetadata whether values have index, id and version as fields
      */
-    public static DocumentReader of(String name, JsonNode mapping, Set<String> arrays, boolean addsMetadata) {
-        return new DocumentReader(new Mapping(arrays).document(name, mapping, addsMetadata), addsMetadata);
+    public static DocumentReader of(
+            String name, JsonNode mapping, Set<String> arrays, Map<String, Schema> widened, boolean addsMetadata) {
+        return new DocumentReader(new Mapping(arrays, widened).document(name, mapping, addsMetadata), addsMetadata);
     }
 
     /** Returns null for documents without a schema. */
@@ -59,7 +62,9 @@ public final class DocumentReader {
                 value.put("_id", hit.id());
                 value.put("_version", hit.version());
             }
-            hit.source().properties().forEach(field -> value.put(field.getKey(), plain(field.getValue())));
+            hit.source()
+                    .properties()
+                    .forEach(field -> value.put(field.getKey(), plain(field.getKey(), field.getValue(), findings)));
             return value;
         }
         Struct value = reader.read(hit.source(), findings);
@@ -69,15 +74,16 @@ public final class DocumentReader {
         return value;
     }
 
-    private static @Nullable Object plain(JsonNode value) {
+    /** @param name the field of the document that has the value */
+    private static @Nullable Object plain(String name, JsonNode value, Findings findings) {
         if (value.isObject()) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            value.properties().forEach(field -> fields.put(field.getKey(), plain(field.getValue())));
+            value.properties().forEach(field -> fields.put(field.getKey(), plain(name, field.getValue(), findings)));
             return fields;
         }
         if (value.isArray()) {
             List<@Nullable Object> elements = new ArrayList<>(value.size());
-            value.forEach(element -> elements.add(plain(element)));
+            value.forEach(element -> elements.add(plain(name, element, findings)));
             return elements;
         }
         if (value.isNull()) {
@@ -86,11 +92,22 @@ public final class DocumentReader {
         if (value.isBoolean()) {
             return value.booleanValue();
         }
-        if (value.isNumber()) {
-            return value.canConvertToLong() && value.isIntegralNumber()
-                    ? (Object) value.longValue()
-                    : (Object) value.doubleValue();
+        return value.isNumber() ? number(name, value, findings) : value.asText();
+    }
+
+    /** Converters take no decimal without a schema. */
+    private static Object number(String name, JsonNode value, Findings findings) {
+        if (value.isIntegralNumber() && value.canConvertToLong()) {
+            return value.longValue();
         }
+        Double number = Numbers.exactFloat64(value.numberValue());
+        if (number != null) {
+            return number;
+        }
+        findings.warn(
+                name,
+                "numbers that no int64 or float64 holds, which are read as text;"
+                        + " set output.format.value=schema to read them as decimals");
         return value.asText();
     }
 }

@@ -1,16 +1,35 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
+import dev.millrace.connector.values.Printable;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the reasons why documents can't be converted, so that one message names all fields that need a setting. */
+/**
+ * Collects where the documents of an index don't fit their schema: fields to widen, values that a warning names, and reasons to
+ * stop. One message names all fields that need a setting. One thread.
+ */
 public final class Findings {
 
+    private static final String SCHEMALESS = "; set output.format.value=schemaless to read documents as they are";
+
+    private final String index;
+    private final Consumer<String> warnings;
     private final Set<String> severalValues = new TreeSet<>();
+    private final Map<String, Schema> widened = new HashMap<>();
     private @Nullable String malformed;
+    private boolean hasUnmapped;
     private String document = "";
     private Set<String> ignoredFields = Set.of();
+
+    public Findings(String index, Consumer<String> warnings) {
+        this.index = index;
+        this.warnings = warnings;
+    }
 
     /**
      * Starts a document.
@@ -28,10 +47,43 @@ public final class Findings {
 
     /** Reports a value of another type than the mapping's. One that Elasticsearch has ignored counts as missing. */
     void malformed(String field, String expected) {
-        if (malformed == null && !ignoredFields.contains(field)) {
-            malformed = "document " + document + ": field '" + field + "' has a value that is no " + expected
-                    + "; set output.format.value=schemaless to read documents as they are";
+        if (ignoredFields.contains(field)) {
+            loses(field, "values that are no " + expected + ", which are read as null");
+        } else if (malformed == null) {
+            malformed = Printable.line(
+                    "document " + document + ": field '" + field + "' has a value that is no " + expected + SCHEMALESS);
         }
+    }
+
+    /** Asks for a schema that holds more numbers than the mapping's type. */
+    void widen(String field, String type, Schema wider) {
+        widened.put(field, wider);
+        warn(
+                field,
+                "numbers that its type " + type + " does not hold, so its schema changes to a float64 or a decimal;"
+                        + " a sink's column may need to be widened");
+    }
+
+    /** Reports the first field without a mapping. There may be any number of them. */
+    void unmapped(String field) {
+        if (!hasUnmapped) {
+            hasUnmapped = true;
+            loses(field, "no mapping, and such fields are left out");
+        }
+    }
+
+    /** Reports values that the schema changes. */
+    void loses(String field, String values) {
+        warn(field, values + SCHEMALESS);
+    }
+
+    void warn(String field, String finding) {
+        warnings.accept("Field " + field + " of index " + index + " has " + finding);
+    }
+
+    /** Returns the schemas that fields need instead of those of their mapping, by path. */
+    public Map<String, Schema> widened() {
+        return Map.copyOf(widened);
     }
 
     /** Returns the cause and the remedy in one line; null if all documents could be converted. */

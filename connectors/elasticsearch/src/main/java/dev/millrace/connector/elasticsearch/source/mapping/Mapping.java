@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class Mapping {
 
     private final Set<String> arrays;
+    private final Map<String, Schema> widened;
 
-    /** @param arrays the paths of fields that have several values */
-    Mapping(Set<String> arrays) {
+    /**
+     * @param arrays the paths of fields that have several values
+     * @param widened the schemas of fields whose numbers don't fit their type, by path
+     */
+    Mapping(Set<String> arrays, Map<String, Schema> widened) {
         this.arrays = arrays;
+        this.widened = widened;
     }
 
     /**
@@ -64,26 +69,25 @@ final class Mapping {
             ObjectReader object = object(
                     name, path, mapping, SchemaBuilder.struct().name(name).optional());
             return type.equals("nested") || arrays.contains(path)
-                    ? new ArrayReader(object)
+                    ? new ArrayReader(path, object)
                     : new SingleReader(path, object);
         }
         if (type.equals("dense_vector")) {
-            return new ArrayReader(number(path, "float"));
+            return new ArrayReader(path, number(path, type, Schema.OPTIONAL_FLOAT64_SCHEMA));
         }
         FieldReader scalar = scalar(path, type, mapping);
         if (scalar == null) {
             return ScalarReader.json(path);
         }
-        return arrays.contains(path) ? new ArrayReader(scalar) : new SingleReader(path, scalar);
+        return arrays.contains(path) ? new ArrayReader(path, scalar) : new SingleReader(path, scalar);
     }
 
-    private static FieldReader number(String path, String type) {
-        FieldReader reader = ScalarReader.number(path, type);
-        return reader == null ? ScalarReader.json(path) : reader;
+    private FieldReader number(String path, String type, Schema schema) {
+        return new NumberReader(path, type, widened.getOrDefault(path, schema));
     }
 
     /** Returns null for a type whose values may be objects or arrays themselves, such as a geo point. */
-    private static @Nullable FieldReader scalar(String path, String type, JsonNode mapping) {
+    private @Nullable FieldReader scalar(String path, String type, JsonNode mapping) {
         return switch (type) {
             case "text",
                     "match_only_text",
@@ -99,9 +103,17 @@ final class Mapping {
             case "binary" -> ScalarReader.binary(path);
             case "date" -> {
                 DateFormat format = DateFormat.of(mapping.path("format").asText(DateFormat.DEFAULT));
-                yield format == null ? ScalarReader.text(path) : ScalarReader.date(path, format);
+                if (format == null) {
+                    yield ScalarReader.text(path);
+                }
+                // The sink maps timestamps that are finer than milliseconds so.
+                boolean isFine = mapping.at("/fields/nanos/type").asText().equals("date_nanos");
+                yield isFine ? ScalarReader.fineDate(path, format) : ScalarReader.date(path, format);
             }
-            default -> ScalarReader.number(path, type);
+            default -> {
+                Schema schema = NumberReader.schema(type);
+                yield schema == null ? null : number(path, type, schema);
+            }
         };
     }
 }

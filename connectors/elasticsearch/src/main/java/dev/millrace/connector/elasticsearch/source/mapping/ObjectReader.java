@@ -22,9 +22,16 @@ record ObjectReader(String path, Schema schema, Map<String, FieldReader> fields)
             FieldReader reader = fields.get(entry.getKey());
             if (reader != null && !entry.getValue().isNull()) {
                 struct.put(entry.getKey(), reader.read(entry.getValue(), findings));
+            } else if (reader == null && hasContent(entry.getValue())) {
+                findings.unmapped(path.isEmpty() ? entry.getKey() : path + "." + entry.getKey());
             }
         }
         return struct;
+    }
+
+    /** Elasticsearch maps no field for null and for empty arrays. */
+    private static boolean hasContent(JsonNode value) {
+        return value.isContainerNode() ? value.valueStream().anyMatch(ObjectReader::hasContent) : !value.isNull();
     }
 
     /** Elasticsearch takes {@code {"user.id": 1}} for {@code {"user": {"id": 1}}}. */

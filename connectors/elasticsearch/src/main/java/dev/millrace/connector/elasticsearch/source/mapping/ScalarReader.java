@@ -1,28 +1,36 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.millrace.connector.values.LogicalType;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Date;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values of one of Elasticsearch's plain types. Takes numbers that are written as text, as Elasticsearch does. */
+/** Reads values of one of Elasticsearch's plain types other than numbers. */
 record ScalarReader(String path, String type, Schema schema, Conversion conversion) implements FieldReader {
+
+    private static final String DATE = "date of the mapping's format";
+    private static final Schema OPTIONAL_TIMESTAMP =
+            Timestamp.builder().optional().build();
+    private static final Schema OPTIONAL_FINE_TIMESTAMP =
+            LogicalType.ZONED_TIMESTAMP.builder().optional().build();
 
     /** Returns null for a value that counts as missing. */
     interface Conversion {
         @Nullable
-        Object convert(JsonNode value) throws IOException;
+        Object convert(JsonNode value, Findings findings) throws IOException;
     }
 
     @Override
     public @Nullable Object read(JsonNode value, Findings findings) {
         try {
-            return conversion.convert(value);
+            return conversion.convert(value, findings);
         } catch (IOException | DateTimeException | ArithmeticException | IllegalArgumentException e) {
             findings.malformed(path, type); // Without the value: messages go to logs, which should contain no data.
             return null;
@@ -30,7 +38,7 @@ record ScalarReader(String path, String type, Schema schema, Conversion conversi
     }
 
     static ScalarReader text(String path) {
-        return new ScalarReader(path, "text", Schema.OPTIONAL_STRING_SCHEMA, ScalarReader::plainText);
+        return new ScalarReader(path, "text", Schema.OPTIONAL_STRING_SCHEMA, (value, findings) -> plainText(value));
     }
 
     /** A type without a counterpart in Connect. */
@@ -39,11 +47,11 @@ record ScalarReader(String path, String type, Schema schema, Conversion conversi
                 path,
                 "JSON",
                 Schema.OPTIONAL_STRING_SCHEMA,
-                value -> value.isContainerNode() ? value.toString() : value.asText());
+                (value, findings) -> value.isContainerNode() ? value.toString() : value.asText());
     }
 
     static ScalarReader bool(String path) {
-        return new ScalarReader(path, "boolean", Schema.OPTIONAL_BOOLEAN_SCHEMA, value -> {
+        return new ScalarReader(path, "boolean", Schema.OPTIONAL_BOOLEAN_SCHEMA, (value, findings) -> {
             if (value.isBoolean()) {
                 return value.booleanValue();
             }
@@ -56,64 +64,32 @@ record ScalarReader(String path, String type, Schema schema, Conversion conversi
     }
 
     static ScalarReader binary(String path) {
-        return new ScalarReader(path, "Base64", Schema.OPTIONAL_BYTES_SCHEMA, JsonNode::binaryValue);
+        return new ScalarReader(
+                path, "Base64", Schema.OPTIONAL_BYTES_SCHEMA, (value, findings) -> TextNode.valueOf(plainText(value))
+                        .binaryValue());
     }
 
     static ScalarReader date(String path, DateFormat format) {
-        return new ScalarReader(path, "date of the mapping's format", OPTIONAL_TIMESTAMP, value -> {
-            String text = plainText(value);
-            return text.isEmpty() ? null : Date.from(format.parse(text));
+        return new ScalarReader(path, DATE, OPTIONAL_TIMESTAMP, (value, findings) -> {
+            Instant time = instant(value, format);
+            if (time != null && !time.truncatedTo(ChronoUnit.MILLIS).equals(time)) {
+                findings.loses(path, "times that are finer than milliseconds, which its timestamps cut off");
+            }
+            return time == null ? null : Date.from(time);
         });
     }
 
-    /** Returns null for a type that is no number. */
-    static @Nullable ScalarReader number(String path, String type) {
-        return switch (type) {
-            case "long" -> whole(path, type, Schema.OPTIONAL_INT64_SCHEMA, BigDecimal::longValueExact);
-            case "integer" -> whole(path, type, Schema.OPTIONAL_INT32_SCHEMA, BigDecimal::intValueExact);
-            case "short" -> whole(path, type, Schema.OPTIONAL_INT16_SCHEMA, BigDecimal::shortValueExact);
-            case "byte" -> whole(path, type, Schema.OPTIONAL_INT8_SCHEMA, BigDecimal::byteValueExact);
-            case "unsigned_long" -> whole(path, type, OPTIONAL_WHOLE_DECIMAL, number -> number);
-            case "double", "scaled_float" ->
-                new ScalarReader(path, type, Schema.OPTIONAL_FLOAT64_SCHEMA, value -> {
-                    if (value.isNumber()) {
-                        return value.doubleValue();
-                    }
-                    BigDecimal number = number(value);
-                    return number == null ? null : number.doubleValue();
-                });
-            case "float", "half_float" ->
-                new ScalarReader(path, type, Schema.OPTIONAL_FLOAT32_SCHEMA, value -> {
-                    BigDecimal number = number(value);
-                    return number == null ? null : number.floatValue();
-                });
-            default -> null;
-        };
-    }
-
-    private static final Schema OPTIONAL_TIMESTAMP =
-            Timestamp.builder().optional().build();
-    private static final Schema OPTIONAL_WHOLE_DECIMAL =
-            Decimal.builder(0).optional().build();
-
-    private interface Narrowing {
-        Object narrow(BigDecimal number);
-    }
-
-    /** Elasticsearch cuts off the decimals of a number in a field for whole ones. */
-    private static ScalarReader whole(String path, String type, Schema schema, Narrowing narrowing) {
-        return new ScalarReader(path, type, schema, value -> {
-            BigDecimal number = number(value);
-            return number == null ? null : narrowing.narrow(new BigDecimal(number.toBigInteger()));
+    /** A date with all its digits, as Debezium's timestamp in ISO 8601. */
+    static ScalarReader fineDate(String path, DateFormat format) {
+        return new ScalarReader(path, DATE, OPTIONAL_FINE_TIMESTAMP, (value, findings) -> {
+            Instant time = instant(value, format);
+            return time == null ? null : time.toString();
         });
     }
 
-    private static @Nullable BigDecimal number(JsonNode value) {
-        if (value.isNumber()) {
-            return value.decimalValue();
-        }
-        String text = plainText(value).strip();
-        return text.isEmpty() ? null : new BigDecimal(text);
+    private static @Nullable Instant instant(JsonNode value, DateFormat format) {
+        String text = plainText(value);
+        return text.isEmpty() ? null : format.parse(text);
     }
 
     private static String plainText(JsonNode value) {

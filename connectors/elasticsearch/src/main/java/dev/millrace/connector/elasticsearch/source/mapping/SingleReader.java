@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,20 @@ record SingleReader(String path, FieldReader element) implements FieldReader {
         if (!value.isArray()) {
             return element.read(value, findings);
         }
-        List<JsonNode> elements = ArrayReader.elements(value);
+        List<JsonNode> elements = new ArrayList<>();
+        add(value, elements);
         if (elements.size() > 1) {
             findings.severalValues(path);
         }
         return elements.size() == 1 ? element.read(elements.get(0), findings) : null;
+    }
+
+    /** Adds the values as Elasticsearch sees them: without nulls, and arrays within the array as part of it. */
+    private static void add(JsonNode value, List<JsonNode> elements) {
+        if (value.isArray()) {
+            value.forEach(element -> add(element, elements));
+        } else if (!value.isNull()) {
+            elements.add(value);
+        }
     }
 }

@@ -5,6 +5,9 @@ public final class PageSize {
 
     private static final int FIRST = 100;
 
+    /** A few small documents among large ones must not make the cluster fetch a thousand of those. */
+    private static final int GROWTH_MAX = 10;
+
     private final int documentsMax;
     private final long bytesMax;
     private int documents;
@@ -24,16 +27,12 @@ public final class PageSize {
     public void received(int count, long bytes) {
         if (count > 0) {
             long fitting = bytesMax / Math.max(1, bytes / count);
-            documents = (int) Math.max(1, Math.min(documentsMax, fitting));
+            documents = (int) Math.max(1, Math.min(Math.min(documentsMax, (long) documents * GROWTH_MAX), fitting));
         }
     }
 
-    /** Halves the size after a page that was too large to receive. Returns false if it had one document. */
-    public boolean shrink() {
-        if (documents == 1) {
-            return false;
-        }
-        documents /= 2;
-        return true;
+    /** Halves the size after a page that was too large to receive. */
+    public void shrink() {
+        documents = Math.max(1, documents / 2);
     }
 }

@@ -1,27 +1,52 @@
 package dev.millrace.connector.elasticsearch.source.reading;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The place of a document in its shard. Documents are ordered by the incrementing field, and by sequence number where its value is
- * the same. A sequence number belongs to one change of one document of the shard.
+ * the same. A shrunken shard has each sequence number once for every shard that it was made of, so ids tell the rest apart.
  *
  * @param value the value of the incrementing field: a number, or text; null without such a field
+ * @param ids the documents with this value and sequence number that have been read; empty for all
  */
-public record Position(@Nullable Object value, long seqNo) {
+public record Position(@Nullable Object value, long seqNo, List<String> ids) {
+
+    /** The number of shards of the index, for the reader of an index that succeeds it. */
+    static final String SHARDS = "shards";
 
     private static final String VALUE = "value";
     private static final String SEQ_NO = "seq_no";
+    private static final String IDS = "ids";
     private static final String UUID = "uuid";
+
+    public Position(@Nullable Object value, long seqNo) {
+        this(value, seqNo, List.of());
+    }
 
     /** Returns the source offset of a document. */
     public Map<String, Object> toOffset(Shard shard) {
-        return value == null
-                ? Map.of(SEQ_NO, seqNo, UUID, shard.uuid())
-                : Map.of(VALUE, value, SEQ_NO, seqNo, UUID, shard.uuid());
+        Map<String, Object> offset = new HashMap<>(8);
+        if (value != null) {
+            offset.put(VALUE, value);
+        }
+        offset.put(SEQ_NO, seqNo);
+        offset.put(UUID, shard.uuid());
+        offset.put(SHARDS, (long) shard.count());
+        StringJoiner text = new StringJoiner(",");
+        ids.forEach(id -> text.add(URLEncoder.encode(id, UTF_8)));
+        offset.put(IDS, text.toString());
+        return offset;
     }
 
     /**
@@ -34,7 +59,9 @@ public record Position(@Nullable Object value, long seqNo) {
         Map<String, Object> left = new HashMap<>(offset);
         Object value = left.remove(VALUE);
         Object seqNo = left.remove(SEQ_NO);
+        Object ids = left.remove(IDS);
         Object index = left.remove(UUID);
+        left.remove(SHARDS);
         boolean isComplete = hasField ? value instanceof Number || value instanceof String : value == null;
         if (!left.isEmpty() || !isComplete || !(seqNo instanceof Number || (seqNo == null && hasField))) {
             throw new IllegalArgumentException(
@@ -48,7 +75,27 @@ public record Position(@Nullable Object value, long seqNo) {
             return null;
         }
         // Without a sequence number, all documents with the value follow.
-        return new Position(whole(value), seqNo == null ? -1 : ((Number) seqNo).longValue());
+        return seqNo == null
+                ? new Position(whole(value), -1)
+                : new Position(whole(value), ((Number) seqNo).longValue(), ids(ids));
+    }
+
+    private static List<String> ids(@Nullable Object text) {
+        return text == null || text.equals("")
+                ? List.of()
+                : Arrays.stream(text.toString().split(","))
+                        .map(id -> URLDecoder.decode(id, UTF_8))
+                        .toList();
+    }
+
+    /** Returns the position of a reader that has read this document after another one. */
+    public Position following(@Nullable Position before) {
+        if (before == null || !isTiedWith(before)) {
+            return this;
+        }
+        List<String> all = new ArrayList<>(before.ids);
+        all.addAll(ids);
+        return new Position(value, seqNo, all);
     }
 
     /**
@@ -56,12 +103,24 @@ public record Position(@Nullable Object value, long seqNo) {
      * documents with the same value.
      */
     public boolean isAfter(@Nullable Position start) {
-        return start == null || !Objects.equals(value, start.value) || seqNo > start.seqNo;
+        if (start == null || !Objects.equals(value, start.value)) {
+            return true;
+        }
+        return seqNo == start.seqNo ? !start.ids.isEmpty() && !start.ids.containsAll(ids) : seqNo > start.seqNo;
     }
 
     /** Returns whether this is a later change with the same value. */
     public boolean isLaterChange(Position other) {
         return Objects.equals(value, other.value) && seqNo > other.seqNo;
+    }
+
+    boolean isTiedWith(Position other) {
+        return seqNo == other.seqNo && Objects.equals(value, other.value);
+    }
+
+    /** Returns the highest sequence number up to which all documents with the value have been read. */
+    long completeSeqNo() {
+        return ids.isEmpty() ? seqNo : seqNo - 1;
     }
 
     /** Converters return whole numbers as one of several types. */

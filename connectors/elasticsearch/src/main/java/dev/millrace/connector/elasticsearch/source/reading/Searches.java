@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the searches for a shard: for the last document to read, and for pages up to it. Immutable. */
@@ -25,12 +26,17 @@ public final class Searches {
         this.query = query;
     }
 
-    /**
-     * Returns whether the documents of the last moments can be told by their field. If not, they are those after the last
-     * document that was there some time ago.
-     */
-    public boolean hasClock() {
-        return field != null && field.isDate();
+    /** Returns whether positions can be compared here. Only Elasticsearch knows the order of versions. */
+    public boolean hasKnownOrder() {
+        return field == null || !field.type().equals("version");
+    }
+
+    /** Returns the search for the positions of documents. */
+    public ObjectNode byIds(List<String> ids) {
+        ObjectNode search = search(null, null, ids.size()).put("_source", false);
+        addIds(search.withArray("/query/bool/filter"), ids);
+        sort(search, "asc");
+        return search;
     }
 
     /**
@@ -40,7 +46,8 @@ public final class Searches {
      * @param untilMs for a date field: documents with a later time are left for another round
      */
     public ObjectNode last(@Nullable Position after, long untilMs) {
-        ObjectNode search = search(after, hasClock() ? new Position(untilMs, Long.MAX_VALUE) : null, 1);
+        boolean hasClock = field != null && field.isDate();
+        ObjectNode search = search(after, hasClock ? new Position(untilMs, Long.MAX_VALUE) : null, 1);
         search.put("_source", false);
         sort(search, "desc");
         return search;
@@ -60,7 +67,8 @@ public final class Searches {
             if (field != null) {
                 position.addPOJO(after.value());
             }
-            position.add(after.seqNo()).add(Long.MAX_VALUE); // The sequence number tells documents apart.
+            // The order of _shard_doc lasts only as long as the point in time.
+            position.add(after.completeSeqNo()).add(Long.MAX_VALUE);
         }
         return search;
     }
@@ -68,20 +76,27 @@ public final class Searches {
     /** Reads the position from a hit of one of these searches. */
     public Position position(JsonNode hit) {
         JsonNode sort = hit.path("sort");
+        List<String> id = List.of(hit.path("_id").asText());
         if (field == null) {
-            return new Position(null, sort.path(0).longValue());
+            return new Position(null, sort.path(0).longValue(), id);
         }
         JsonNode value = sort.path(0);
         Object plain = value.isIntegralNumber()
                 ? (Object) value.longValue()
                 : value.isNumber() ? (Object) value.doubleValue() : value.asText();
-        return new Position(plain, sort.path(1).longValue());
+        return new Position(plain, sort.path(1).longValue(), id);
     }
 
     private ObjectNode search(@Nullable Position after, @Nullable Position until, int size) {
         ObjectNode search = JsonNodeFactory.instance.objectNode();
         search.put("size", size).put("track_total_hits", false);
-        ArrayNode filters = search.putObject("query").putObject("bool").putArray("filter");
+        ObjectNode conditions = search.putObject("query").putObject("bool");
+        if (after != null && !after.ids().isEmpty()) {
+            ArrayNode read = conditions.putObject("must_not").putObject("bool").putArray("filter");
+            addIds(read, after.ids());
+            read.addObject().putObject("term").put(SEQ_NO, after.seqNo());
+        }
+        ArrayNode filters = conditions.putArray("filter");
         if (query != null) {
             filters.add(query);
         }
@@ -98,10 +113,14 @@ public final class Searches {
         return search;
     }
 
+    private static void addIds(ArrayNode filters, List<String> ids) {
+        ids.forEach(filters.addObject().putObject("ids").putArray("values")::add);
+    }
+
     private static ObjectNode changes(@Nullable Position after, @Nullable Position until) {
         ObjectNode range = JsonNodeFactory.instance.objectNode();
         if (after != null) {
-            range.put("gt", after.seqNo());
+            range.put("gt", after.completeSeqNo());
         }
         if (until != null) {
             range.put("lte", until.seqNo());

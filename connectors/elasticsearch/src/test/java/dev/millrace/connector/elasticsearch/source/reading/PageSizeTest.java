@@ -25,9 +25,17 @@ class PageSizeTest {
 
     @Test
     void halves_after_a_page_that_is_too_large_to_receive() {
-        assertThat(size.shrink()).isTrue();
+        size.shrink();
         assertThat(size.documents()).isEqualTo(50);
         size.received(1, 10_000_000);
-        assertThat(size.shrink()).isFalse();
+        size.shrink();
+        assertThat(size.documents()).isEqualTo(1);
+    }
+
+    @Test
+    void grows_step_by_step_after_large_documents() {
+        size.received(1, 10_000_000);
+        size.received(1, 100);
+        assertThat(size.documents()).isEqualTo(10);
     }
 }

@@ -3,16 +3,17 @@ package dev.millrace.connector.elasticsearch.source.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PositionTest {
 
-    private final Shard shard = new Shard("all-orders", true, "orders-1", "u1", 2);
+    private final Shard shard = new Shard("all-orders", true, "orders-1", "u1", 2, 3, List.of("orders-0"));
 
     @Test
     void is_stored_in_an_offset() {
-        Position position = new Position(17L, 5);
+        Position position = new Position(17L, 5, List.of("a,b", "%c d"));
         assertThat(Position.of(position.toOffset(shard), "u1", true)).isEqualTo(position);
         assertThat(Position.of(new Position(null, 5).toOffset(shard), "u1", false))
                 .isEqualTo(new Position(null, 5));
@@ -42,5 +43,14 @@ class PositionTest {
     void a_shard_is_text_in_a_task_s_settings() {
         assertThat(Shard.parse(shard.toText())).isEqualTo(shard);
         assertThat(shard.target()).isEqualTo("all-orders");
+        assertThat(Shard.parse("orders-1/2/u1/alias/all-orders").partition()).isEqualTo(shard.partition());
+    }
+
+    @Test
+    void without_ids_covers_all_documents_with_its_sequence_number() {
+        Position tied = new Position(null, 5, List.of("b"));
+        assertThat(tied.isAfter(Position.of(Map.of("seq_no", 5, "uuid", "u1"), "u1", false)))
+                .isFalse();
+        assertThat(tied.isAfter(new Position(null, 5, List.of("a")))).isTrue();
     }
 }

@@ -10,15 +10,27 @@ import org.jspecify.annotations.Nullable;
  * @param id null for an id that the server generates
  * @param version for the actions {@link Action#INDEX} and {@link Action#DELETE}: the server ignores a change that is older than
  *     the document; null for none
- * @param json the document; empty for {@link Action#DELETE}
+ * @param replacesByKey whether the id is the record's key, so that the change may replace the values of an earlier one
+ * @param timestamp the {@code @timestamp} of a document in a data stream; null for other documents
  */
-public record Document(
+public record Change(
         SinkRecord record,
         String index,
         @Nullable String id,
         Action action,
         @Nullable Long version,
-        byte[] json) {
+        boolean replacesByKey,
+        @Nullable Object timestamp) {
+
+    /** Returns a text that all changes of a document share. */
+    public String place() {
+        return index + '/' + id;
+    }
+
+    /** Returns whether the record is a dead letter that the worker delivers again. */
+    public static boolean isReplayed(SinkRecord record) {
+        return record.originalTopic().startsWith("__millrace-replay-");
+    }
 
     /** Returns whether the change alters an existing document without a version that keeps it in its place. */
     public boolean dependsOnOrder() {

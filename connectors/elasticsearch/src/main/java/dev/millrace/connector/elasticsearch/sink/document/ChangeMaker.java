@@ -1,20 +1,20 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
-import dev.millrace.connector.elasticsearch.sink.document.Document.Action;
-import java.nio.charset.StandardCharsets;
+import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.time.Instant;
-import java.util.Map;
+import java.util.Collection;
 import java.util.Set;
-import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Converts records to documents. Used by the task's thread only. */
-public final class DocumentMaker {
-
-    /** The longest id that Elasticsearch accepts. */
-    private static final int ID_BYTES_MAX = 512;
+/** Decides index, id, action and version for records. Used by the task's thread only. */
+public final class ChangeMaker {
 
     /** The handling of a record without a value. */
     public enum NullValues {
@@ -53,11 +53,9 @@ public final class DocumentMaker {
     }
 
     private final Rules rules;
-    private final DocumentJson json;
 
-    public DocumentMaker(Rules rules) {
+    public ChangeMaker(Rules rules) {
         this.rules = rules;
-        this.json = new DocumentJson(rules.compactsMaps());
     }
 
     /**
@@ -65,7 +63,7 @@ public final class DocumentMaker {
      *
      * @throws DocumentException when it can't become a document
      */
-    public @Nullable Document make(SinkRecord record) throws DocumentException {
+    public @Nullable Change make(SinkRecord record) throws DocumentException {
         if (record.value() == null) {
             return deletion(record);
         }
@@ -73,16 +71,16 @@ public final class DocumentMaker {
         String id = id(record);
         requireFields(record.value());
         if (rules.toDataStream()) {
-            return new Document(record, index, id, Action.CREATE, null, json.write(record.value(), timestamp(record)));
+            return new Change(record, index, id, Action.CREATE, null, false, timestamp(record));
         }
-        byte[] document = json.write(record.valueSchema(), record.value());
         if (rules.upserts()) {
-            return new Document(record, index, id, Action.UPSERT, null, document);
+            return new Change(record, index, id, Action.UPSERT, null, rules.hasKey(record), null);
         }
-        return new Document(record, index, id, Action.INDEX, id == null ? null : version(record), document);
+        return new Change(
+                record, index, id, Action.INDEX, id == null ? null : version(record), rules.hasKey(record), null);
     }
 
-    private @Nullable Document deletion(SinkRecord record) throws DocumentException {
+    private @Nullable Change deletion(SinkRecord record) throws DocumentException {
         return switch (rules.nullValues()) {
             case IGNORE -> null;
             case FAIL ->
@@ -94,7 +92,7 @@ public final class DocumentMaker {
                 }
                 // Elasticsearch counts the versions of upserted documents, so an offset can't be compared with them.
                 Long version = rules.upserts() ? null : version(record);
-                yield new Document(record, rules.index().of(record), id(record), Action.DELETE, version, new byte[0]);
+                yield new Change(record, rules.index().of(record), id(record), Action.DELETE, version, true, null);
             }
         };
     }
@@ -106,41 +104,32 @@ public final class DocumentMaker {
                     : record.originalTopic() + "+" + record.originalKafkaPartition() + "+"
                             + record.originalKafkaOffset();
         }
-        Object key = record.key();
-        if (!(key instanceof String || key instanceof Number || key instanceof Boolean)) {
-            throw new DocumentException(
-                    "the key is " + key.getClass().getSimpleName()
-                            + ", and an id is made of text or a number; use the ExtractField transform, or set key.ignore=true");
-        }
-        String id = key.toString();
-        int length = id.getBytes(StandardCharsets.UTF_8).length;
-        if (length == 0 || length > ID_BYTES_MAX) {
-            throw new DocumentException("the key has " + length + " bytes, and an id has 1 to " + ID_BYTES_MAX);
-        }
-        return id;
+        return KeyText.id(record.keySchema(), record.key());
     }
 
     /** Offsets only grow within a partition, so a repeated or late write never replaces a newer document. */
     private long version(SinkRecord record) throws DocumentException {
         if (rules.versionHeader() == null) {
             // A replayed dead letter competes with the offset at which it first failed.
-            return record.originalTopic().startsWith("__millrace-replay-")
-                    ? record.kafkaOffset()
-                    : record.originalKafkaOffset();
+            return Change.isReplayed(record) ? record.kafkaOffset() : record.originalKafkaOffset();
         }
         Header header = record.headers().lastWithName(rules.versionHeader());
         if (header == null || header.value() == null) {
             throw new DocumentException("header '" + rules.versionHeader() + "' is missing (external.version.header)");
         }
         try {
-            return Long.parseLong(header.value().toString().strip());
+            long version = Long.parseLong(header.value().toString().strip());
+            if (version < 0) { // Elasticsearch would refuse the whole request.
+                throw new DocumentException("header '" + rules.versionHeader() + "' is negative");
+            }
+            return version;
         } catch (NumberFormatException e) {
             throw new DocumentException("header '" + rules.versionHeader() + "' is no whole number");
         }
     }
 
     private static void requireFields(Object value) throws DocumentException {
-        if (!(value instanceof Struct || value instanceof Map)) {
+        if (!ValueText.isNested(value) || value instanceof Collection) {
             throw new DocumentException("the value is " + value.getClass().getSimpleName()
                     + ", not a struct or map of fields; use another converter, or the HoistField transform");
         }
@@ -148,7 +137,14 @@ public final class DocumentMaker {
 
     private Object timestamp(SinkRecord record) throws DocumentException {
         String field = rules.timestampField();
-        Object timestamp = Fields.find(record.value(), field == null ? DocumentJson.TIMESTAMP : field);
+        String name = field == null ? DocumentJson.TIMESTAMP : field;
+        SchemaAndValue found = Fields.find(record.value(), name);
+        Object timestamp;
+        try {
+            timestamp = found == null ? null : ConnectValues.toJava(found.schema(), found.value());
+        } catch (ValueException e) {
+            throw new DocumentException(e.in(name).getMessage());
+        }
         if (timestamp == null && field == null) {
             timestamp = record.timestamp();
         }

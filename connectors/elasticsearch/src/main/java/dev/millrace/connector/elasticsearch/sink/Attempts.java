@@ -1,0 +1,93 @@
+package dev.millrace.connector.elasticsearch.sink;
+
+import co.elastic.clients.elasticsearch._types.ElasticsearchException;
+import co.elastic.clients.transport.TransportException;
+import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig.Retries;
+import dev.millrace.connector.elasticsearch.cluster.RefusedException;
+import dev.millrace.connector.elasticsearch.cluster.Statuses;
+import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.elasticsearch.client.ResponseException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Counts the failures in a row of one lane, pauses after each, and decides when to give up. One thread. */
+final class Attempts {
+
+    static final String RIGHTS =
+            "; check connection.username and connection.password, and the rights to write and create indexes";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
+    private static final int DOUBTFUL_MAX = 5;
+
+    private final Retries retries;
+    private int failures;
+    /** The number of answers in a row that may be wrong. */
+    private int doubtful;
+
+    Attempts(Retries retries) {
+        this.retries = retries;
+    }
+
+    /** Returns the status of a response, or 0 if there was none. The clients have four exceptions for a refused request. */
+    static int status(Exception failure) {
+        if (failure instanceof RefusedException refused) {
+            return refused.status();
+        }
+        if (failure instanceof ElasticsearchException refused) {
+            return refused.status();
+        }
+        if (failure instanceof ResponseException refused) {
+            return refused.getResponse().getStatusLine().getStatusCode();
+        }
+        return failure instanceof TransportException refused ? Math.max(0, refused.statusCode()) : 0;
+    }
+
+    void progressed() {
+        failures = 0;
+        doubtful = 0;
+    }
+
+    /**
+     * Pauses after a request that has failed as a whole.
+     *
+     * @throws ConnectException in one line, when the task has to fail
+     */
+    void awaitAfter(Exception failure) throws InterruptedException {
+        int status = status(failure);
+        String message = failure.toString().replaceAll("\\s+", " ");
+        boolean passes = failure instanceof RefusedException refused
+                ? Faults.passes(refused)
+                : Statuses.isTemporary(status) || message.contains("cluster_block_exception");
+        boolean isUnanswered = status == 0 && !(failure instanceof TooLargeException);
+        if (!passes && !isUnanswered && (!Statuses.isDoubtful(status) || ++doubtful > DOUBTFUL_MAX)) {
+            String remedy = status == 401 || status == 403 ? RIGHTS : "";
+            throw new ConnectException(
+                    "Elasticsearch refused a request with status " + status + ": " + message + remedy, failure);
+        }
+        pause(message);
+    }
+
+    /**
+     * Pauses after a response with changes to send again.
+     *
+     * @throws ConnectException in one line, when the task has to fail
+     */
+    void awaitAfter(String error) throws InterruptedException {
+        doubtful = 0;
+        pause(error);
+    }
+
+    private void pause(String error) throws InterruptedException {
+        if (++failures > retries.max()) {
+            throw new ConnectException("given up after " + retries.max() + " retries (max.retries): " + error);
+        }
+        long pauseMs = retries.pauseMs(failures, ThreadLocalRandom.current().nextDouble());
+        LOG.info("Sending again: failures={} pauseMs={} error={}", failures, pauseMs, error);
+        if (failures == Retries.FAILURES_TO_WARN) {
+            LOG.warn("Elasticsearch takes no documents, and the sink waits until this is resolved: {}", error);
+        }
+        Thread.sleep(pauseMs);
+    }
+}
