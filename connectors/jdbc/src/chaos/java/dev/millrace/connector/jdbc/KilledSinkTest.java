@@ -25,6 +25,7 @@ class KilledSinkTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void has_every_acknowledged_row_once() throws Exception {
         killAndCheck(2, 7);
     }

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.Sink;
 import java.util.Collection;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
@@ -12,7 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** Passes the worker's calls to a {@link Sink}. The name of this class is in stored task configs. */
 public final class JdbcSinkTask extends SinkTask {
 
+    private final Sink.Host host;
     private @Nullable Sink sink;
+
+    public JdbcSinkTask() {
+        this(Sink.Host.JVM);
+    }
+
+    JdbcSinkTask(Sink.Host host) {
+        this.host = host;
+    }
 
     @Override
     public String version() {
@@ -21,7 +31,7 @@ public final class JdbcSinkTask extends SinkTask {
 
     @Override
     public void start(Map<String, String> settings) {
-        sink = Sink.start(new JdbcSinkConfig(settings), context);
+        sink = Sink.start(new JdbcSinkConfig(settings), context, host);
     }
 
     @Override
@@ -39,6 +49,16 @@ public final class JdbcSinkTask extends SinkTask {
     @Override
     public void put(Collection<SinkRecord> records) {
         running().put(records);
+    }
+
+    @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        running().flush();
+    }
+
+    @Override
+    public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return running().written(offsets);
     }
 
     @Override

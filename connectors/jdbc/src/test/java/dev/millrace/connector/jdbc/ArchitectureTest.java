@@ -73,6 +73,7 @@ class ArchitectureTest {
                     "dev.millrace.connector.values",
                     "java..",
                     "org.apache.kafka.connect..",
+                    "org.apache.kafka.clients.consumer",
                     "org.apache.kafka.common",
                     "org.apache.kafka.common.config..",
                     "org.apache.kafka.common.metrics",

@@ -140,7 +140,7 @@ class DriverValuesTest {
         void refuse_text_that_is_no_document() {
             assertThat(stored("JSON", TEXT, "{\"a\":"))
                     .isEqualTo(
-                            "topic orders partition 0 offset 0: Value does not have the type of its column: \"V\" JSON");
+                            "topic orders partition 0 offset 0: column 'V' of table PUBLIC.ORDERS: Value does not have the type of its column: \"V\" JSON");
         }
     }
 
@@ -170,7 +170,7 @@ class DriverValuesTest {
             """)
     void refuses_a_list_for_other_columns(String type, String reason) {
         assertThat(stored(type, SchemaBuilder.array(TEXT).build(), List.of("a")))
-                .isEqualTo("topic orders partition 0 offset 0: column 'V' " + reason);
+                .isEqualTo("topic orders partition 0 offset 0: column 'V' of table PUBLIC.ORDERS " + reason);
     }
 
     @Nested
@@ -180,7 +180,7 @@ class DriverValuesTest {
         void in_text_are_refused_rather_than_rounded() {
             assertThat(stored("NUMERIC(10,2)", TEXT, "2.505"))
                     .isEqualTo(
-                            "topic orders partition 0 offset 0: column 'V' has more than the 2 digits after the decimal point"
+                            "topic orders partition 0 offset 0: column 'V' of table PUBLIC.ORDERS has more than the 2 digits after the decimal point"
                                     + " that the column holds; round it before, or widen the column");
         }
 
@@ -200,9 +200,7 @@ class DriverValuesTest {
         @Test
         void with_a_fraction_are_refused_for_whole_ones() {
             assertThat(stored("INTEGER", Schema.FLOAT64_SCHEMA, 1.5))
-                    .isEqualTo(
-                            "topic orders partition 0 offset 0: column 'V' has a fraction, which a column of type INTEGER"
-                                    + " can't hold");
+                    .isEqualTo("topic orders partition 0 offset 0: column 'V' of table PUBLIC.ORDERS has a fraction");
         }
     }
 
@@ -283,7 +281,7 @@ class DriverValuesTest {
         void do_not_begin_today_when_there_is_only_a_time_of_day() {
             assertThat(stored("TIMESTAMP", Time.SCHEMA, new Date(3_600_000L)))
                     .asString()
-                    .endsWith("column 'V' is a time of day, and a column of type TIMESTAMP needs a date");
+                    .endsWith("column 'V' of table PUBLIC.ORDERS is a time of day without a date");
         }
     }
 }

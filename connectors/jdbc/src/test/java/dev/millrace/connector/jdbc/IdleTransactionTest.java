@@ -7,15 +7,19 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.errors.RetriableException;
+import org.awaitility.core.ThrowingRunnable;
 import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A worker stops in the middle of a transaction, and its connection stays open. */
+@Tag("long")
 class IdleTransactionTest {
     private static final String OFFSETS = "millrace_sink_offsets";
 
@@ -29,10 +33,12 @@ class IdleTransactionTest {
 
             assertThatThrownBy(() -> lost.run(handle -> handle.useTransaction(open -> {
                         open.execute("UPDATE " + OFFSETS + " SET next_offset = 2");
-                        await().ignoreException(RetriableException.class)
-                                .untilAsserted(() -> successor.put(List.of(order(1, 2, "saw", 1))));
-                        written.set(true);
-                        open.execute("INSERT INTO orders VALUES (2, 'saw', 1)");
+                        // The limit begins only here, so that it can't end the transaction before it has its lock.
+                        lost.inTransaction(open, limited -> {
+                            retry(() -> successor.put(List.of(order(1, 2, "saw", 1))));
+                            written.set(true);
+                            return limited.execute("INSERT INTO orders VALUES (2, 'saw', 1)");
+                        });
                     })))
                     .isInstanceOfSatisfying(
                             JdbiException.class,
@@ -63,11 +69,19 @@ class IdleTransactionTest {
                 Worker.strict(),
                 "connection.url",
                 kind.impatient(sink.url),
+                "max.retries",
+                "1000",
                 "exactly.once.table",
                 OFFSETS,
                 "exactly.once.idle.timeout.ms",
                 Integer.toString(idleTimeoutMs));
-        await().ignoreException(RetriableException.class).untilAsserted(() -> task.put(List.of(order(0, 1, "axe", 1))));
+        retry(() -> task.put(List.of(order(0, 1, "axe", 1))));
         return task;
+    }
+
+    private static void retry(ThrowingRunnable put) {
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreException(RetriableException.class)
+                .untilAsserted(put);
     }
 }

@@ -56,7 +56,7 @@ class JdbcSinkConnectorValidationTest {
             table.name.format | a..b          | 'a..b' has an empty part
             db.timezone       | Mars          | no time zone 'Mars'
             schemaless.fields | id            | 'id' is not NAME:TYPE
-            schemaless.fields | id:long       | 'long' is no type; known are string
+            schemaless.fields | id:long       | unknown type 'long'; there are string
             """)
     void names_a_setting_that_can_not_be_used(String setting, String value, String reason) {
         Map<String, String> settings = settings(setting, value);

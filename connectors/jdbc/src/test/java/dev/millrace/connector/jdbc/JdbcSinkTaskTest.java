@@ -442,7 +442,7 @@ class JdbcSinkTaskTest {
         void rounds_nothing() {
             assertThatThrownBy(() -> start("schemaless.fields", "count:int32")
                             .put(List.of(record(3, null, null, null, Map.of("count", 1.5)))))
-                    .hasMessageContaining("offset 3: column 'count' is no int32");
+                    .hasMessageContaining("offset 3: column 'COUNT' of table PUBLIC.ORDERS has a fraction");
         }
 
         @Test
@@ -488,7 +488,7 @@ class JdbcSinkTaskTest {
                     .extracting(row -> row.get(0))
                     .containsExactly(0L, 1L, 2L, 4L, 5L, 6L, 8L, 9L);
             assertThat(worker.reasons.get(0))
-                    .startsWith("topic orders partition 0 offset 3: Value too long for column \"ITEM");
+                    .startsWith("topic orders partition 0 offset 3: column 'ITEM' of table PUBLIC.ORDERS is longer");
             assertThat(worker.reasons).allSatisfy(reason -> assertThat(reason).doesNotContain("\n", "INSERT INTO"));
         }
 
@@ -506,7 +506,8 @@ class JdbcSinkTaskTest {
             JdbcSinkTask task = start();
             assertThatThrownBy(() -> task.put(tenWithBadOnes()))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageStartingWith("topic orders partition 0 offset 3: Value too long for column")
+                    .hasMessageStartingWith(
+                            "topic orders partition 0 offset 3: column 'ITEM' of table PUBLIC.ORDERS is longer")
                     .hasMessageContaining("errors.deadletterqueue.topic.name")
                     .message()
                     .doesNotContain("\n");

@@ -14,10 +14,12 @@ import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Timestamp;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class MariaDbSinkTest extends SinkSuite {
 
     MariaDbSinkTest() {
@@ -49,7 +51,7 @@ class MariaDbSinkTest extends SinkSuite {
             UUID                  | 3fa85f64-5717-4562-b3fc-2c963f66afa6 | 3fa85f64-5717-4562-b3fc-2c963f66afa6
             INET6                 | ::ffff:192.0.2.7                 | ::ffff:192.0.2.7
             VARCHAR(9)            | 😀                               | 😀
-            BLOB                  | abc                              | abc
+            BLOB                  | YWJj                             | abc
             """)
     void takes_text_that_stands_for_a_value_of_the_type(String type, String text, String stored) {
         boolean isMariaDb = sink.texts("SELECT VERSION()").get(0).contains("MariaDB");
@@ -60,15 +62,17 @@ class MariaDbSinkTest extends SinkSuite {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            VARCHAR(3)    | 1234  | Data too long for column 'v'
+            VARCHAR(3)    | 1234  | is longer than the 3 characters
             TINYINT       | 1234  | Out of range value for column 'v'
-            ENUM('a')     | 1234  | Data truncated for column 'v'
+            ENUM('a')     | 1234  | is none of the column's values
             DATE          | 12-34 | Incorrect date value for column
             """)
     void names_the_column_but_no_value(String type, String text, String reason) {
         assertThat(stored(type, STRING_SCHEMA, text))
-                .startsWith("topic orders partition 0 offset 0: " + reason)
-                .doesNotContain(text);
+                .startsWith("topic orders partition 0 offset 0: ")
+                .contains(reason, ".orders")
+                .containsPattern("['`]v['`]")
+                .doesNotContain(" " + text, "'" + text);
     }
 
     @Test
@@ -111,7 +115,19 @@ class MariaDbSinkTest extends SinkSuite {
         assertThat(tolerant.reasons).isEmpty();
         assertThat(sink.texts(
                         "SELECT flag + 0, HEX(data), price, tags, CAST(placed AS CHAR), LENGTH(note) FROM orders"))
-                .containsExactly("1 0102 1.50 [\"a\"] 1970-01-01 00:00:00.001 70000");
+                .containsExactly("1 0102 1.50 [\"a\"] 1970-01-01 00:00:00.001000 70000");
+    }
+
+    @Test
+    void changes_nothing_in_a_session_that_is_not_strict() {
+        sink.database.execute("CREATE TABLE orders (id TINYINT, item VARCHAR(9), amount INT)");
+        sink.start(
+                        tolerant,
+                        "connection.url",
+                        sink.url + "&sessionVariables=sql_mode='NO_ENGINE_SUBSTITUTION'&jdbcCompliantTruncation=false")
+                .put(List.of(order(0, 300, "axe", 1), order(1, 1, "", 1)));
+        assertThat(tolerant.reasons).singleElement().asString().contains("Out of range value for column 'id'");
+        assertThat(sink.texts("SELECT id, LENGTH(item) FROM orders")).containsExactly("1 0");
     }
 
     @Test

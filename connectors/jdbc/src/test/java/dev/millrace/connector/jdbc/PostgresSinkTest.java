@@ -8,6 +8,7 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
@@ -20,10 +21,12 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class PostgresSinkTest extends SinkSuite {
 
     PostgresSinkTest() {
@@ -55,7 +58,7 @@ class PostgresSinkTest extends SinkSuite {
             smallint                       | 7.0                                  | 7
             real                           | 1.5                                  | 1.5
             money                          | 1.50                                 | $1.50
-            bytea                          | abc                                  | \\x616263
+            bytea                          | YWJj                                 | \\x616263
             char(3)                        | ab                                   | ab
             time                           | 10:30:00.123456                      | 10:30:00.123456
             timestamp                      | 2024-02-29 10:30:00.123456           | 2024-02-29 10:30:00.123456
@@ -89,11 +92,11 @@ class PostgresSinkTest extends SinkSuite {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            integer      | 3000000000 | column 'v' is out of the range of a column of type int4
-            varchar(3)   | 1234       | column 'v' is longer than the 3 characters that the column holds
-            numeric(4,2) | 123.4      | column 'v' has more than the 2 digits before the decimal point that the column holds
-            uuid         | 1234       | invalid input syntax for type uuid
-            json         | {1234      | invalid input syntax for type json
+            integer      | 3000000000 | column 'v' of table public.orders: integer out of range
+            varchar(3)   | 1234       | column 'v' of table public.orders is longer than the 3 characters that the column holds
+            numeric(4,2) | 123.4      | column 'v' of table public.orders has more than the 2 digits before the decimal point that the column holds
+            uuid         | 1234       | column 'v' of table public.orders: invalid input syntax for type uuid
+            json         | {1234      | column 'v' of table public.orders: invalid input syntax for type json
             """)
     void names_the_column_but_no_value(String type, String text, String reason) {
         assertThat(stored(type, STRING_SCHEMA, text)).isEqualTo("topic orders partition 0 offset 0: " + reason);
@@ -202,7 +205,7 @@ class PostgresSinkTest extends SinkSuite {
                 + " ''no twos''; END IF; RETURN NEW; END' LANGUAGE plpgsql");
         sink.database.execute("CREATE TRIGGER refuse BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION refuse()");
         task.put(List.of(order(1, 2, "saw", 1), order(2, 3, "oak", 1)));
-        assertThat(tolerant.reasons).containsExactly("topic orders partition 0 offset 1: no twos");
+        assertThat(tolerant.reasons).containsExactly("topic orders partition 0 offset 1: table public.orders: no twos");
         assertThat(sink.texts("SELECT id FROM orders ORDER BY id")).containsExactly("1", "3");
     }
 
@@ -255,6 +258,7 @@ class PostgresSinkTest extends SinkSuite {
         task.put(List.of(order(0, 1, "axe", 2)));
         task.stop();
         Jdbi.create(sink.url).useHandle(handle -> org.awaitility.Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> handle.createQuery("SELECT COUNT(*) FROM pg_stat_activity WHERE application_name ="
                                 + " 'millrace' AND datname = current_database()")
                         .mapTo(long.class)

@@ -349,7 +349,7 @@ abstract class SinkSuite {
         sink.start(tolerant)
                 .put(List.of(record(0, "id", STRING_SCHEMA, "seven"), record(1, "price", STRING_SCHEMA, "2.505")));
         assertThat(tolerant.reasons.get(0))
-                .containsIgnoringCase("column 'id' is no number")
+                .matches("(?i).*column 'id' of table \\S*orders is no number")
                 .doesNotContain("seven");
         assertThat(tolerant.reasons.get(1)).contains("has more than the 2 digits after the decimal point");
     }

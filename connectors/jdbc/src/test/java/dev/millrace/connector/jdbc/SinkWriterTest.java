@@ -76,7 +76,7 @@ class SinkWriterTest {
         Throwable failure = catchThrowable(() -> task.put(List.of(order(0, 4711), order(1, 4711))));
         assertThat(failure)
                 .hasMessageStartingWith(
-                        "topic orders partition 0 offset 1: Unique index or primary key violation: \"PUBLIC.")
+                        "topic orders partition 0 offset 1: table PUBLIC.ORDERS: Unique index or primary key violation: \"PUBLIC.")
                 .hasMessageContaining("ON PUBLIC.ORDERS(ID)");
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));

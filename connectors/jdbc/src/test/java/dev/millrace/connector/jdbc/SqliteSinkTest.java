@@ -29,7 +29,7 @@ class SqliteSinkTest extends SinkSuite {
             DECIMAL(10,2) | 2.50                      | real 2.5
             REAL          | 1.5                       | real 1.5
             TEXT          | 007                       | text 007
-            BLOB          | abc                       | blob abc
+            BLOB          | YWJj                      | blob abc
             JSON          | {"a":1}                   | text {"a":1}
             DATE          | 2024-02-29                | text 2024-02-29
             DATETIME      | 2024-02-29T10:30:00+02:00 | text 2024-02-29 08:30:00

@@ -108,7 +108,8 @@ class TablesTest {
             sink.database.execute("CREATE TABLE orders (id INTEGER)");
             JdbcSinkTask task = sink.start(tolerant);
             task.put(List.of(order(0), order(3_000_000_000L)));
-            assertThat(tolerant.reasons.get(0)).contains("offset 3000000000: Numeric value out of range");
+            assertThat(tolerant.reasons.get(0))
+                    .contains("offset 3000000000: table PUBLIC.ORDERS: Numeric value out of range");
             sink.database.execute("ALTER TABLE orders ALTER COLUMN id SET DATA TYPE BIGINT");
             task.put(List.of(order(3_000_000_001L)));
             assertThat(sink.rows("SELECT id FROM orders ORDER BY id")).containsExactly(0L, 3_000_000_001L);

@@ -1,12 +1,15 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +35,15 @@ public final class Catalog {
             "TEMPORARY TABLE");
 
     /** An existing table. Columns have their names in the database, and its order. */
-    public record Table(TableName name, Map<String, ColumnType> columns) {}
+    public record Table(TableName name, Map<String, TableColumn> columns) {
+
+        public List<String> primaryKey() {
+            return columns.values().stream()
+                    .filter(TableColumn::primaryKey)
+                    .map(TableColumn::name)
+                    .toList();
+        }
+    }
 
     private Catalog() {}
 
@@ -57,28 +69,71 @@ public final class Catalog {
         if (table == null) {
             return null;
         }
-        Map<String, ColumnType> columns = new LinkedHashMap<>();
-        try (ResultSet rows = metadata.getColumns(place.catalog(), schemaPattern, escaped(table, metadata), "%")) {
-            while (rows.next()) {
-                columns.put(
-                        rows.getString("COLUMN_NAME"),
-                        dialect.existingType(
-                                rows.getInt("DATA_TYPE"),
-                                rows.getString("TYPE_NAME"),
-                                rows.getInt("COLUMN_SIZE"),
-                                rows.getInt("DECIMAL_DIGITS"),
-                                rows.getInt("NULLABLE") != DatabaseMetaData.columnNoNulls));
+        Map<String, TableColumn> columns = new LinkedHashMap<>();
+        try (PreparedStatement query = connection.prepareStatement(dialect.columnsQuery())) {
+            query.setString(1, place.qualifier());
+            query.setString(2, table);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    TableColumn column = new TableColumn(
+                            rows.getString(1),
+                            dialect.types().existing(rows.getString(2)),
+                            rows.getBoolean(3),
+                            rows.getBoolean(4),
+                            rows.getBoolean(5),
+                            rows.getBoolean(6),
+                            rows.getBoolean(7));
+                    columns.put(column.name(), column);
+                }
             }
         }
-        return new Table(place.of(table), columns);
+        return new Table(TableName.in(place.qualifier(), table), columns);
+    }
+
+    /** Returns the foreign keys of all tables. */
+    public static Set<ForeignKey> foreignKeys(Connection connection, Dialect dialect) throws SQLException {
+        Map<String, ForeignKey> keys = new LinkedHashMap<>();
+        try (Statement query = connection.createStatement();
+                ResultSet rows = query.executeQuery(dialect.foreignKeysQuery())) {
+            while (rows.next()) {
+                ForeignKey part = new ForeignKey(
+                        TableName.in(rows.getString(2), rows.getString(3)),
+                        List.of(rows.getString(4)),
+                        TableName.in(rows.getString(5), rows.getString(6)),
+                        List.of(rows.getString(7)),
+                        rows.getBoolean(8),
+                        rows.getBoolean(9));
+                keys.merge(rows.getString(1), part, Catalog::joined);
+            }
+        }
+        return new LinkedHashSet<>(keys.values());
+    }
+
+    private static ForeignKey joined(ForeignKey first, ForeignKey next) {
+        return new ForeignKey(
+                first.child(),
+                Stream.concat(first.childColumns().stream(), next.childColumns().stream())
+                        .toList(),
+                first.parent(),
+                Stream.concat(first.parentColumns().stream(), next.parentColumns().stream())
+                        .toList(),
+                first.deferrable(),
+                first.restrictsDeletes());
+    }
+
+    /** Returns the columns of all unique indexes of a table, in a database whose schemas are catalogs. */
+    public static Set<String> uniqueColumns(Connection connection, TableName table) throws SQLException {
+        return names(
+                connection.getMetaData().getIndexInfo(table.parts().get(0), null, table.table(), true, true),
+                "COLUMN_NAME");
     }
 
     /** Where a table is, in the database's own names; a null part does not exist in this kind of database. */
     private record Place(@Nullable String catalog, @Nullable String schema) {
 
-        TableName of(String table) {
-            String qualifier = schema == null ? catalog : schema;
-            return new TableName(qualifier == null ? List.of(table) : List.of(qualifier, table));
+        @Nullable
+        String qualifier() {
+            return schema == null ? catalog : schema;
         }
     }
 

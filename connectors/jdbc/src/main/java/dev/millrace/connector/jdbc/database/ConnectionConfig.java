@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.Printable;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.sql.SQLException;
 import java.time.DateTimeException;

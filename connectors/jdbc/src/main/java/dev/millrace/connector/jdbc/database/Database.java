@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.Jdbi;
@@ -31,11 +32,13 @@ public final class Database implements AutoCloseable {
     private final DatabaseThread thread;
     private final KeptConnection connection;
     private final Jdbi jdbi;
+    private final @Nullable String limits;
 
     private Database(ConnectionConfig config, int idleTimeoutMs) {
         this.config = config;
         this.thread = new DatabaseThread(Thread.currentThread().getName() + "-database");
         this.connection = new KeptConnection(config, idleTimeoutMs);
+        this.limits = config.dialect().limitTransaction(idleTimeoutMs);
         this.jdbi = Jdbi.create(connection);
         jdbi.getConfig(SqlStatements.class).setSqlParser(new PositionalSql());
     }
@@ -112,12 +115,22 @@ public final class Database implements AutoCloseable {
 
     /** Runs work in a transaction: commits when it returns, and rolls back when it throws. */
     public void transaction(HandleConsumer<SQLException> work) {
-        locked(DEFINITIONS.readLock(), () -> run(handle -> handle.useTransaction(work)));
+        locked(DEFINITIONS.readLock(), () -> call(handle -> inTransaction(handle, work.asCallback())));
+    }
+
+    /** Runs work in a transaction whose waits are limited, within a {@link #call}. */
+    public <T> T inTransaction(Handle handle, HandleCallback<T, SQLException> work) throws SQLException {
+        return handle.inTransaction(open -> {
+            if (limits != null) {
+                open.execute(limits);
+            }
+            return work.withHandle(open);
+        });
     }
 
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
-        locked(DEFINITIONS.writeLock(), () -> run(handle -> handle.execute(sql)));
+        locked(DEFINITIONS.writeLock(), () -> call(handle -> inTransaction(handle, open -> open.execute(sql))));
     }
 
     private void locked(Lock lock, Runnable work) {

@@ -2,46 +2,38 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.RowRules;
+import dev.millrace.connector.jdbc.sink.row.TableNames;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.waiting.Patience;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.PrimaryKey;
-import dev.millrace.connector.jdbc.sql.RowMaker;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sql.TableNames;
 import dev.millrace.connector.values.SettingException;
-import java.sql.SQLException;
-import java.time.ZoneId;
+import dev.millrace.connector.values.TypeNames;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.connect.data.Date;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class JdbcSinkConfig {
 
-    /** The effect of a record with a value. */
-    enum InsertMode {
-        INSERT,
-        UPSERT,
-        UPDATE
-    }
-
     private final AbstractConfig settings;
     private final String connector;
     private final ConnectionConfig connection;
-    private final InsertMode insertMode;
-    private final RowMaker.Rules rules;
+    private final RowRules rules;
 
     /**
      * Reads the settings.
@@ -52,22 +44,25 @@ public final class JdbcSinkConfig {
         this.settings = new AbstractConfig(Settings.DEFINITION, properties, false);
         this.connector = properties.getOrDefault(Settings.NAME, "");
         this.connection = new ConnectionConfig(settings);
-        this.insertMode = upper(Settings.INSERT_MODE).equals("MULTI")
-                ? InsertMode.INSERT
-                : InsertMode.valueOf(upper(Settings.INSERT_MODE));
-        this.rules = new RowMaker.Rules(
+        this.rules = new RowRules(
                 tableNames(),
                 primaryKey(),
-                Set.copyOf(settings.getList(Settings.FIELDS_WHITELIST)),
-                declared(),
+                new RowRules.Fields(
+                        Set.copyOf(settings.getList(Settings.FIELDS_WHITELIST)),
+                        declared(),
+                        settings.getString(Settings.VALUE_COLUMN),
+                        settings.getBoolean(Settings.NULL_DEFAULT)),
+                upper(Settings.INSERT_MODE).equals("MULTI")
+                        ? Row.Action.INSERT
+                        : Row.Action.valueOf(upper(Settings.INSERT_MODE)),
                 deletes(),
-                settings.getString(Settings.VALUE_COLUMN),
-                settings.getBoolean(Settings.NULL_DEFAULT));
+                connection.zone(),
+                upper(Settings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
         PrimaryKey.Mode mode = rules.primaryKey().mode();
-        if (insertMode != InsertMode.INSERT && mode == PrimaryKey.Mode.NONE) {
+        if (isIdempotent() && mode == PrimaryKey.Mode.NONE) {
             throw new SettingException(
                     Settings.PK_MODE,
-                    insertMode.name().toLowerCase(Locale.ROOT)
+                    rules.action().name().toLowerCase(Locale.ROOT)
                             + " needs a primary key: set record_key, record_value or kafka");
         }
         if (deletes() && mode != PrimaryKey.Mode.RECORD_KEY) {
@@ -92,47 +87,47 @@ public final class JdbcSinkConfig {
         return connection.dialect();
     }
 
-    /** Returns the zone in which moments are stored. */
-    public ZoneId zone() {
-        return connection.zone();
+    /** Returns a value that is equal for the tasks of one connector. */
+    Object identity() {
+        return Arrays.asList(connector, settings.values());
     }
 
-    /** Returns the zone in which dates are read; UTC keeps them as they are. */
-    ZoneId dateZone() {
-        return upper(Settings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : zone();
-    }
-
-    /** Returns the types of tables to write to. */
-    Set<String> tableTypes() {
-        Set<String> types = settings.getList(Settings.TABLE_TYPES).stream()
-                .map(type -> type.strip().toUpperCase(Locale.ROOT))
-                .collect(Collectors.toUnmodifiableSet());
-        return types.isEmpty() ? Catalog.WRITABLE : types;
-    }
-
-    /** Returns a failure of the database in one line for logs and users. */
-    String explain(SQLException failure) {
-        return connection.explain(failure);
-    }
-
-    InsertMode insertMode() {
-        return insertMode;
-    }
-
-    RowMaker.Rules rules() {
+    RowRules rowRules() {
         return rules;
     }
 
-    boolean autoCreate() {
-        return settings.getBoolean(Settings.AUTO_CREATE);
+    /** Returns whether a record may be written twice. */
+    boolean isIdempotent() {
+        return rules.action() != Row.Action.INSERT;
     }
 
-    boolean autoEvolve() {
-        return settings.getBoolean(Settings.AUTO_EVOLVE);
+    Tables.Rules tableRules() {
+        Set<String> types = settings.getList(Settings.TABLE_TYPES).stream()
+                .map(type -> type.strip().toUpperCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet());
+        return new Tables.Rules(
+                types.isEmpty() ? Catalog.WRITABLE : types,
+                settings.getBoolean(Settings.AUTO_CREATE),
+                settings.getBoolean(Settings.AUTO_EVOLVE),
+                upper(Settings.QUOTE).equals("NEVER"),
+                connection.zone());
     }
 
-    boolean foldsNames() {
-        return upper(Settings.QUOTE).equals("NEVER");
+    Patience patience() {
+        return new Patience(settings.getLong(Settings.FOREIGN_KEY_WAIT_MS), mayWrite());
+    }
+
+    /** The tables are known when the topics are listed, and no transform can rename them. */
+    private Predicate<TableName> mayWrite() {
+        Map<String, Object> all = settings.originals();
+        String topics = Objects.toString(all.get("topics"), "");
+        if (topics.isBlank() || !Objects.toString(all.get("transforms"), "").isBlank()) {
+            return table -> true;
+        }
+        Set<String> tables = Arrays.stream(topics.split(",", -1))
+                .map(topic -> rules.tables().of(topic.strip()).table().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        return table -> tables.contains(table.table().toLowerCase(Locale.ROOT));
     }
 
     int batchSize() {
@@ -221,31 +216,10 @@ public final class JdbcSinkConfig {
     }
 
     private static Schema type(String name) {
-        String type = name.toLowerCase(Locale.ROOT);
-        if (type.matches("decimal\\(\\d{1,4}\\)")) {
-            int scale = Integer.parseInt(type.substring("decimal(".length(), type.length() - 1));
-            return Decimal.builder(scale).optional().build();
+        try {
+            return TypeNames.builder(name.toLowerCase(Locale.ROOT)).optional().build();
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(Settings.SCHEMALESS_FIELDS, String.valueOf(e.getMessage()));
         }
-        SchemaBuilder schema =
-                switch (type) {
-                    case "string" -> SchemaBuilder.string();
-                    case "int8" -> SchemaBuilder.int8();
-                    case "int16" -> SchemaBuilder.int16();
-                    case "int32" -> SchemaBuilder.int32();
-                    case "int64" -> SchemaBuilder.int64();
-                    case "float32" -> SchemaBuilder.float32();
-                    case "float64" -> SchemaBuilder.float64();
-                    case "boolean" -> SchemaBuilder.bool();
-                    case "date" -> Date.builder();
-                    case "time" -> Time.builder();
-                    case "timestamp" -> Timestamp.builder();
-                    default ->
-                        throw new SettingException(
-                                Settings.SCHEMALESS_FIELDS,
-                                "'" + name
-                                        + "' is no type; known are string, int8, int16, int32, int64, float32, float64, boolean,"
-                                        + " decimal(SCALE), date, time, timestamp");
-                };
-        return schema.optional().build();
     }
 }

@@ -3,42 +3,83 @@ package dev.millrace.connector.jdbc.sink;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the written offsets of a task's partitions.
+ * Tracks the written offsets of a task's partitions, and decides where the worker reads on.
  *
  * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them
  * silently. So reading starts one record earlier, and that record must be the last written one.
  */
 final class Progress {
 
-    private final Function<TopicPartition, @Nullable Mark> stored;
+    private static final long NONE = -1;
+
+    private enum Reading {
+        NORMAL,
+        /** Records are dropped until the worker is asked to go back. It delivers a failed batch again even after that. */
+        REWINDING,
+        /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
+        SKIMMING,
+        /** The mark is of an earlier topic with this name. */
+        RECREATED
+    }
+
+    private static final class Position {
+        @Nullable
+        Mark mark;
+
+        /** Offsets before the mark whose records were left waiting, and have not been delivered since. */
+        SortedSet<Long> unread = new TreeSet<>();
+
+        Reading reading = Reading.NORMAL;
+
+        /** Where the partition began without a mark. */
+        long start = NONE;
+
+        /** The first dropped offset, until it is delivered again. */
+        long resumeAt = NONE;
+
+        /** The offsets after the last accepted record, and after the highest delivered one. */
+        long accepted;
+
+        long seen;
+
+        /** Where to skim on, after the records that were skimmed before. */
+        long skipTo = NONE;
+
+        boolean begun;
+        boolean verified;
+
+        long readFrom() {
+            if (mark == null) {
+                return Math.max(0, start);
+            }
+            return unread.isEmpty() ? mark.readFrom() : unread.first();
+        }
+    }
+
     private final String connector;
     private final boolean idempotent;
-    private final Map<TopicPartition, Mark> marks = new HashMap<>();
-    private final Set<TopicPartition> begun = new HashSet<>();
-    private final Set<TopicPartition> recreated = new HashSet<>();
+    private final Map<TopicPartition, Position> positions = new HashMap<>();
 
     /**
      * Creates the tracker.
      *
-     * @param stored reads a partition's mark from the database; null when there is none
      * @param connector its name, for messages
      * @param idempotent whether a record may be written twice
      */
-    Progress(Function<TopicPartition, @Nullable Mark> stored, String connector, boolean idempotent) {
-        this.stored = stored;
+    Progress(String connector, boolean idempotent) {
         this.connector = connector;
         this.idempotent = idempotent;
     }
@@ -49,54 +90,102 @@ final class Progress {
 
     /** Returns the offset to read from; null for the worker's. */
     @Nullable
-    Mark open(TopicPartition partition) {
-        close(partition);
-        return reload(partition);
+    Long open(TopicPartition partition, SinkOffsets.Stored stored) {
+        Position position = new Position();
+        positions.put(partition, position);
+        position.mark = stored.mark();
+        position.unread = new TreeSet<>(stored.waiting());
+        if (position.mark == null) {
+            return null;
+        }
+        position.start = 0;
+        return position.readFrom();
     }
 
     void close(TopicPartition partition) {
-        marks.remove(partition);
-        begun.remove(partition);
-        recreated.remove(partition);
+        positions.remove(partition);
+    }
+
+    Set<TopicPartition> partitions() {
+        return Set.copyOf(positions.keySet());
     }
 
     @Nullable
     Mark mark(TopicPartition partition) {
-        return marks.get(partition);
+        return position(partition).mark;
     }
 
-    void moved(Map<TopicPartition, Mark> to) {
-        marks.putAll(to);
+    /** Returns whether the mark has passed a record. If it is to be written, it was left waiting. */
+    boolean isBeforeMark(SinkRecord record) {
+        Mark mark = mark(partition(record));
+        return mark != null && record.originalKafkaOffset() < mark.next();
     }
 
-    @Nullable
-    Mark reload(TopicPartition partition) {
-        Mark mark = stored.apply(partition);
-        if (mark == null) {
-            marks.remove(partition);
-        } else {
-            marks.put(partition, mark);
-        }
-        return mark;
+    /** Notes a committed transaction. */
+    void moved(Map<TopicPartition, Mark> to, List<SinkRecord> beforeMark) {
+        to.forEach((partition, mark) -> position(partition).mark = mark);
+        beforeMark.forEach(record -> position(partition(record)).unread.remove(record.originalKafkaOffset()));
+    }
+
+    /** Returns whether the database has lost commits of a partition. */
+    boolean hasGoneBack(TopicPartition partition, SinkOffsets.Stored stored) {
+        Mark known = mark(partition);
+        return known != null && (stored.mark() == null || stored.mark().next() < known.next());
     }
 
     /**
-     * Returns the records that are not in the database, without those of {@link #recreated} partitions.
+     * Takes over the database's state of a partition. Returns whether the partition is read again from there.
      *
+     * @param waiting the offsets of the task's waiting rows
+     */
+    boolean reload(TopicPartition partition, SinkOffsets.Stored stored, Set<Long> waiting) {
+        Position position = position(partition);
+        Set<Long> unwritten = new TreeSet<>(position.unread);
+        unwritten.addAll(waiting);
+        boolean rewinds = hasGoneBack(partition, stored) || !unwritten.equals(stored.waiting());
+        position.mark = stored.mark();
+        if (rewinds) {
+            position.unread = new TreeSet<>(stored.waiting());
+            position.reading = Reading.REWINDING;
+            position.resumeAt = position.readFrom();
+            position.accepted = 0;
+            position.begun = false;
+            position.verified = false;
+        }
+        return rewinds;
+    }
+
+    /**
+     * Returns the records that are not in the database, without those of partitions that will be read again.
+     *
+     * @param full the partitions whose records have no room
      * @throws ConnectException when a partition was recreated and writing it from its start could duplicate rows
      */
-    List<SinkRecord> fresh(Collection<SinkRecord> records) {
+    List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         for (SinkRecord record : records) {
             TopicPartition partition = partition(record);
-            Mark mark = marks.get(partition);
-            if (begun.add(partition) && mark != null && isOfAnotherTopic(record, mark)) {
-                if (!idempotent) {
-                    throw new ConnectException(explained(partition, record, mark));
-                }
-                recreated.add(partition);
+            Position position = position(partition);
+            long offset = record.originalKafkaOffset();
+            if (position.reading == Reading.NORMAL && full.contains(partition)) {
+                position.reading = Reading.SKIMMING;
+                position.resumeAt = offset;
+                position.skipTo = position.seen > offset ? position.seen : NONE;
             }
-            if (!recreated.contains(partition) && (mark == null || record.originalKafkaOffset() >= mark.next())) {
+            position.seen = Math.max(position.seen, offset + 1);
+            if (position.reading == Reading.NORMAL && isOfAnotherTopic(record, position)) {
+                if (!idempotent) {
+                    throw new ConnectException(explained(partition, record, position));
+                }
+                position.reading = Reading.RECREATED;
+            }
+            if (position.reading != Reading.NORMAL) {
+                continue;
+            }
+            position.start = position.start == NONE ? offset : position.start;
+            position.resumeAt = NONE;
+            position.accepted = offset + 1;
+            if (position.mark == null || offset >= position.mark.next() || position.unread.contains(offset)) {
                 fresh.add(record);
             }
         }
@@ -104,26 +193,79 @@ final class Progress {
     }
 
     /**
+     * Returns whether the record belongs to another topic. A record after the mark proves nothing, since compaction may
+     * have removed the one before.
+     */
+    private static boolean isOfAnotherTopic(SinkRecord record, Position position) {
+        if (position.verified) {
+            return false;
+        }
+        Mark mark = position.mark;
+        long offset = record.originalKafkaOffset();
+        boolean isFirst = !position.begun;
+        position.begun = true;
+        position.verified = mark == null || offset >= mark.next() - 1;
+        return mark != null
+                && ((isFirst && offset < position.readFrom())
+                        || (offset == mark.next() - 1 && !Objects.equals(record.timestamp(), mark.timestamp())));
+    }
+
+    /**
      * Explains the cause: the topic or the broker's data was deleted, or it is another broker. A log that ends too early
      * can also be the same one without its last records, after a power failure; reading it from the start would duplicate
      * its rows.
      */
-    private String explained(TopicPartition partition, SinkRecord first, Mark mark) {
+    private String explained(TopicPartition partition, SinkRecord first, Position position) {
+        long last = Objects.requireNonNull(position.mark).next() - 1;
         String topic = "topic " + partition.topic() + " partition " + partition.partition();
         String reset = "stop the connector, reset its offsets (DELETE /connectors/" + connector
                 + "/offsets) and resume it; empty the table before that if the topic brings the same rows again";
-        if (first.originalKafkaOffset() >= mark.readFrom()) {
-            return topic + " is not the one whose records up to offset " + (mark.next() - 1)
+        if (first.originalKafkaOffset() >= position.readFrom()) {
+            return topic + " is not the one whose records up to offset " + last
                     + " are in the database: it was deleted and created again. To add its records, " + reset;
         }
-        return topic + " ends before offset " + (mark.next() - 1) + ", up to which the database has its records."
+        return topic + " ends before offset " + last + ", up to which the database has its records."
                 + " If it was deleted and created again, " + reset + ". If it lost its last records in a crash, set the"
                 + " connector's offset to the topic's end instead (PATCH)";
     }
 
     /** Returns the partitions to be read from their start, whose marks are void. */
-    Set<TopicPartition> recreated() {
-        return Set.copyOf(recreated);
+    List<TopicPartition> recreated() {
+        return positions.keySet().stream()
+                .filter(partition -> position(partition).reading == Reading.RECREATED)
+                .toList();
+    }
+
+    /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */
+    SortedSet<Long> vanished(TopicPartition partition) {
+        Position position = position(partition);
+        return position.unread.headSet(position.accepted);
+    }
+
+    /**
+     * Returns the offsets to read on from, when the worker has no batch to deliver again.
+     *
+     * @param full the partitions whose records still have no room
+     */
+    Map<TopicPartition, Long> takeSeeks(Set<TopicPartition> full) {
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        positions.forEach((partition, position) -> {
+            if (position.reading == Reading.REWINDING
+                    || (position.reading == Reading.SKIMMING && !full.contains(partition))) {
+                position.reading = Reading.NORMAL;
+                seeks.put(partition, position.resumeAt);
+            } else if (position.reading == Reading.SKIMMING && position.skipTo != NONE) {
+                seeks.put(partition, position.seen);
+            }
+            position.skipTo = NONE;
+        });
+        return seeks;
+    }
+
+    /** Returns the first offset that was delivered and dropped, or the highest long. */
+    long firstDropped(TopicPartition partition) {
+        Position position = positions.get(partition);
+        return position == null || position.resumeAt == NONE ? Long.MAX_VALUE : position.resumeAt;
     }
 
     /** Returns the marks after these records. */
@@ -134,13 +276,7 @@ final class Progress {
         return after;
     }
 
-    /**
-     * Returns whether the record belongs to another topic. A record after the mark proves nothing, since compaction may
-     * have removed the one before.
-     */
-    private static boolean isOfAnotherTopic(SinkRecord first, Mark mark) {
-        long offset = first.originalKafkaOffset();
-        return offset < mark.readFrom()
-                || (offset == mark.next() - 1 && !Objects.equals(first.timestamp(), mark.timestamp()));
+    private Position position(TopicPartition partition) {
+        return positions.computeIfAbsent(partition, absent -> new Position());
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.values.TypeNames;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -28,6 +29,7 @@ public final class Settings {
     static final String BATCH_SIZE = "batch.size";
     static final String MAX_RETRIES = "max.retries";
     static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
+    static final String FOREIGN_KEY_WAIT_MS = "foreign.key.wait.ms";
     static final String EXACTLY_ONCE = "exactly.once";
     static final String OFFSETS_TABLE = "exactly.once.table";
     static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
@@ -52,7 +54,8 @@ public final class Settings {
                     ConfigDef.Type.LIST,
                     List.of(),
                     ConfigDef.Importance.HIGH,
-                    "The fields of the primary key (all when empty), or the column's name for a key that is a single value.")
+                    "The fields of the primary key, or the column's name for a key that is a single value. When empty, the"
+                            + " record's key or the table's primary key names them.")
             .define(
                     DELETE_ENABLED,
                     ConfigDef.Type.BOOLEAN,
@@ -70,7 +73,8 @@ public final class Settings {
                     ConfigDef.Type.BOOLEAN,
                     false,
                     ConfigDef.Importance.MEDIUM,
-                    "Whether to add missing columns. Their fields must be optional or have a default.")
+                    "Whether to add missing columns, whose fields must be optional or have a default, and to allow null in"
+                            + " a column whose field has vanished or become optional.")
             .define(
                     TABLE_NAME_FORMAT,
                     ConfigDef.Type.STRING,
@@ -132,9 +136,8 @@ public final class Settings {
                     ConfigDef.Type.LIST,
                     List.of(),
                     ConfigDef.Importance.MEDIUM,
-                    "For values without a schema: fields to write, each as NAME:TYPE. Types are string, int8 to int64,"
-                            + " float32, float64, boolean, decimal(SCALE), date, time and timestamp. When empty, types are those of"
-                            + " the table's columns.")
+                    "For values without a schema: fields to write, each as NAME:TYPE. Types are " + TypeNames.ALL
+                            + ". When empty, types are those of" + " the table's columns.")
             .define(
                     QUOTE,
                     ConfigDef.Type.STRING,
@@ -164,6 +167,13 @@ public final class Settings {
                     ConfigDef.Range.atLeast(0),
                     ConfigDef.Importance.MEDIUM,
                     "The pause before a retry, in milliseconds.")
+            .define(
+                    FOREIGN_KEY_WAIT_MS,
+                    ConfigDef.Type.LONG,
+                    20_000L,
+                    ConfigDef.Range.atLeast(0),
+                    ConfigDef.Importance.LOW,
+                    "The time without any new record after which a row that a foreign key refuses becomes a bad record.")
             .define(
                     EXACTLY_ONCE,
                     ConfigDef.Type.BOOLEAN,

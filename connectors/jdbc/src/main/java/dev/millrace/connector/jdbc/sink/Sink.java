@@ -1,12 +1,13 @@
 package dev.millrace.connector.jdbc.sink;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -18,38 +19,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running task: its connection, partitions and retries. With {@code exactly.once} the offsets in the database decide
- * where a partition continues. Task's thread only.
+ * A running task: its connection, its retries, and its requests to the worker. The worker commits the offsets of durable rows
+ * only. Task's thread only.
  */
 public final class Sink implements AutoCloseable {
+
+    /**
+     * The parts of the machine that a task depends on.
+     *
+     * @param clockMs a time that never goes back
+     * @param waitingBytesMax the memory for the waiting rows of a connector
+     */
+    public record Host(LongSupplier clockMs, long waitingBytesMax) {
+
+        public static final Host JVM = new Host(
+                () -> System.nanoTime() / 1_000_000, Runtime.getRuntime().maxMemory() / 8);
+    }
 
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
 
     /** The start of messages for failures that are not a record's fault. */
     private static final String FAILED = "the database failed: ";
 
+    /** Limits how long lost commits go unnoticed in partitions that get no records. */
+    private static final long CHECK_INTERVAL_MS = 5_000;
+
+    private static final long WAITING_INTERVAL_MS = 100;
+
     private final JdbcSinkConfig config;
     private final SinkTaskContext context;
+    private final LongSupplier clockMs;
     private final Database database;
     private final @Nullable SinkOffsets offsets;
-    private final Progress progress;
+    private final WaitingRows waiting;
+    private final Partitions partitions;
     private final SinkWriter writer;
     private int failures;
+    private long checkedMs;
 
-    private Sink(JdbcSinkConfig config, SinkTaskContext context, Database database) {
+    private Sink(JdbcSinkConfig config, SinkTaskContext context, Host host, Database database) {
         SinkOffsets stored = config.exactlyOnce() ? new SinkOffsets(database, config) : null;
         if (stored != null) {
             database.attempt(FAILED, stored::createTable);
         }
+        BadRecords badRecords = new BadRecords(context.errantRecordReporter());
         this.config = config;
         this.context = context;
+        this.clockMs = host.clockMs();
         this.database = database;
         this.offsets = stored;
-        this.progress = new Progress(
-                partition -> stored == null ? null : stored.mark(partition),
-                config.connector(),
-                config.insertMode() != JdbcSinkConfig.InsertMode.INSERT);
-        this.writer = new SinkWriter(database, config, stored, progress, context.errantRecordReporter());
+        this.waiting = new WaitingRows(
+                config.identity(),
+                new ForeignKeys(database, config.dialect()),
+                config.patience(),
+                host.waitingBytesMax(),
+                clockMs);
+        this.partitions = new Partitions(stored, new Progress(config.connector(), config.isIdempotent()), waiting);
+        this.writer = new SinkWriter(database, config, partitions, waiting, badRecords);
+        this.checkedMs = clockMs.getAsLong();
     }
 
     /**
@@ -57,10 +84,10 @@ public final class Sink implements AutoCloseable {
      *
      * @throws ConnectException in one line, when the database can't be used with these settings
      */
-    public static Sink start(JdbcSinkConfig config, SinkTaskContext context) {
+    public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Host host) {
         Database database = Database.connect(config.connection(), config.idleTimeoutMs());
         try {
-            return new Sink(config, context, database);
+            return new Sink(config, context, host, database);
         } catch (RuntimeException e) {
             database.close();
             throw e;
@@ -80,100 +107,129 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    public void open(Collection<TopicPartition> partitions) {
-        if (offsets == null) {
-            return;
-        }
+    public void open(Collection<TopicPartition> assigned) {
         endIdleTransactions();
-        for (TopicPartition partition : partitions) {
-            database.attempt(FAILED, () -> progress.open(partition));
-            Mark mark = progress.mark(partition);
-            if (mark != null) {
-                context.offset(partition, mark.readFrom());
-            }
-        }
+        database.attempt(FAILED, () -> partitions.open(assigned).forEach(context::offset));
     }
 
-    public void close(Collection<TopicPartition> partitions) {
-        partitions.forEach(progress::close);
+    public void close(Collection<TopicPartition> revoked) {
+        revoked.forEach(partitions::close);
     }
 
     /**
-     * Writes a batch.
+     * Writes a batch, and does the work that is due.
      *
      * @throws RetriableException when a retry may help
      */
     public void put(Collection<SinkRecord> records) {
-        if (records.isEmpty()) {
-            return;
-        }
-        long startNs = System.nanoTime();
+        long startMs = clockMs.getAsLong();
         try {
-            writer.write(records);
-            startOver();
+            write(records);
+            writer.retryWaiting();
+            if (startMs - checkedMs >= CHECK_INTERVAL_MS) {
+                check();
+            }
+            partitions.endBatch().forEach(context::offset);
             failures = 0;
         } catch (JdbiException e) {
             writer.forget();
-            retry(records, e, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
+            throw retry(e, clockMs.getAsLong() - startMs);
+        }
+        if (!waiting.isEmpty() || offsets != null) {
+            // Kafka's worker calls an idle task once a minute.
+            context.timeout(waiting.isEmpty() ? CHECK_INTERVAL_MS : WAITING_INTERVAL_MS);
         }
     }
 
-    private void retry(Collection<SinkRecord> records, JdbiException failure, long tookMs) {
-        if (!database.isTransient(failure)) {
-            throw database.failed(FAILED, failure);
+    /** Makes sure at the end of the input that the database still has all commits. */
+    public void flush() {
+        checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
+        put(List.of());
+    }
+
+    /** Returns the offsets that the worker may commit. */
+    public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        return partitions.written(delivered);
+    }
+
+    @Override
+    public void close() {
+        waiting.close();
+        database.close();
+    }
+
+    private void write(Collection<SinkRecord> records) {
+        if (!waiting.isEmpty()) {
+            records.stream().map(Progress::partition).distinct().forEach(waiting::noteArrival);
+        }
+        if (!records.isEmpty()) {
+            waiting.noteActivity();
+        }
+        writer.write(records);
+        if (!records.isEmpty()) {
+            waiting.noteActivity();
+        }
+    }
+
+    /** A task with nothing to write outlasts any outage. */
+    private void check() {
+        try {
+            partitions.reload();
+        } catch (JdbiException e) {
+            if (!database.isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("offsets not checked: error={}", database.explain(e));
+        }
+        checkedMs = clockMs.getAsLong();
+    }
+
+    private RetriableException retry(JdbiException failure, long tookMs) {
+        String table = writer.takeFailedTable(failure);
+        if (!database.isTransient(failure) && !hadLostOffsetsTable()) {
+            throw database.failed(FAILED + table, failure);
         }
         int retries = config.maxRetries();
         if (++failures > retries) {
             throw database.failed("given up after " + retries + " retries (max.retries): ", failure);
         }
         // The database knows whether a commit succeeded before the connection broke.
-        boolean unlocked = reload(records) && endIdleTransactions();
+        boolean unlocked = reload() && endIdleTransactions();
         String reason = database.explain(failure);
-        LOG.warn("tries again: failures={} error={}", failures, reason);
+        if (failures == 1) {
+            LOG.warn("The database has failed, and the sink tries again up to max.retries times: {}", reason);
+        }
         // Another task may have ended the transaction that this one has waited for.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
         context.timeout(unlocked || waited ? 1 : config.retryBackoffMs());
-        throw new RetriableException(reason, database.shown(failure));
+        return new RetriableException(reason, database.shown(failure));
     }
 
-    @Override
-    public void close() {
-        database.close();
-    }
-
-    /** Starts a recreated topic from its beginning. Upserts replace the rows of the old one. */
-    private void startOver() {
-        if (offsets == null) {
-            return;
-        }
-        for (TopicPartition partition : progress.recreated()) {
-            LOG.warn(
-                    "the topic was deleted and created again, and is written from its beginning: partition={}",
-                    partition);
-            offsets.alter(Collections.singletonMap(partition, null));
-            progress.close(partition);
-            context.offset(partition, 0);
-        }
-    }
-
-    /** Returns whether the database has answered with offsets. */
-    private boolean reload(Collection<SinkRecord> records) {
-        if (offsets == null) {
-            return false;
-        }
+    /** A standby may lack the table itself. */
+    private boolean hadLostOffsetsTable() {
         try {
-            records.stream().map(Progress::partition).distinct().forEach(progress::reload);
+            return offsets != null && offsets.createTable();
+        } catch (JdbiException e) {
+            LOG.debug("table of offsets not checked: error={}", database.explain(e));
+            return database.isTransient(e);
+        }
+    }
+
+    /** Returns whether the database has answered. */
+    private boolean reload() {
+        try {
+            partitions.reload();
             return true;
         } catch (JdbiException e) {
             // There is still no connection. The next batch finds the stale offset when it tries to move it.
-            LOG.debug("offsets not reloaded", e);
+            LOG.debug("offsets not reloaded: error={}", database.explain(e));
             return false;
         }
     }
 
     private boolean endIdleTransactions() {
         try {
-            boolean ended = requireNonNull(offsets).endIdleTransactions();
+            boolean ended = offsets != null && offsets.endIdleTransactions();
             if (ended) {
                 LOG.warn(
                         "an idle transaction has locked the offsets, and is rolled back: connector={}",

@@ -5,15 +5,22 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.ValueException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the {@link Mark} of each partition in a table beside the rows. A mark moves in the transaction that writes the
  * rows, and only from its last known value: a replaced task that has not noticed it can write no more.
+ *
+ * <p>A record that the mark has passed, and that waits for a foreign key, has a row of its own with the topic {@code
+ * TOPIC/OFFSET}. The transaction that writes the record deletes that row, so it too is written once.
  */
 final class SinkOffsets {
 
@@ -30,6 +40,22 @@ final class SinkOffsets {
             super(partition + " is written by another task too", null, false, false);
         }
     }
+
+    /**
+     * The state of a partition in the database.
+     *
+     * @param mark null when nothing of it has been written
+     * @param waiting the offsets before the mark whose records are not written
+     */
+    record Stored(@Nullable Mark mark, Set<Long> waiting) {
+
+        static final Stored NOTHING = new Stored(null, Set.of());
+    }
+
+    /** No topic has it in its name. */
+    private static final char WAITS_AT = '/';
+
+    private static final int OFFSETS_PER_STATEMENT = 500;
 
     private static final List<Column> COLUMNS = List.of(
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
@@ -57,12 +83,13 @@ final class SinkOffsets {
     }
 
     /**
-     * Creates the table if it is missing. A user without the right to create tables can use one that an administrator has
+     * Creates the table if it is missing, and returns whether it was. A user without the right to create tables can use one that an administrator has
      * created; even IF NOT EXISTS needs that right.
      */
-    void createTable() {
+    boolean createTable() {
         Catalog.Table found = find();
-        if (found == null) {
+        boolean missing = found == null;
+        if (missing) {
             try {
                 database.define(database.call(handle -> definition(handle.getConnection())));
             } catch (JdbiException e) {
@@ -79,6 +106,7 @@ final class SinkOffsets {
         }
         table = found.name();
         columns = names(found);
+        return missing;
     }
 
     private Catalog.@Nullable Table find() {
@@ -101,8 +129,12 @@ final class SinkOffsets {
     }
 
     private String definition(Connection connection) throws SQLException {
-        return dialect.createTable(
-                folded(connection, config.offsetsTable()), folded(connection, COLUMNS), config.zone());
+        try {
+            return dialect.createTable(
+                    folded(connection, config.offsetsTable()), folded(connection, COLUMNS), ZoneOffset.UTC);
+        } catch (ValueException e) {
+            throw new IllegalStateException("these columns have no defaults", e);
+        }
     }
 
     private static TableName folded(Connection connection, TableName name) throws SQLException {
@@ -125,29 +157,83 @@ final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
-    private String next() {
-        return columns.get(3);
+    /** Returns the state of each partition that the connector has written. */
+    Map<TopicPartition, Stored> read() {
+        return database.call(this::read);
     }
 
-    private String timestamp() {
-        return columns.get(4);
+    private Map<TopicPartition, Stored> read(Handle handle) {
+        Map<TopicPartition, Mark> marks = new HashMap<>();
+        Map<TopicPartition, Set<Long>> waiting = new HashMap<>();
+        handle.createQuery(dialect.select(table, columns.subList(1, 5), columns.subList(0, 1)))
+                .bind(0, connector)
+                .map((row, context) -> {
+                    TopicPartition name = new TopicPartition(row.getString(1), row.getInt(2));
+                    long next = row.getLong(3);
+                    long timestamp = row.getLong(4);
+                    return Map.entry(name, new Mark(next, row.wasNull() ? null : timestamp));
+                })
+                .forEach(row -> {
+                    String topic = row.getKey().topic();
+                    int end = topic.indexOf(WAITS_AT);
+                    if (end < 0) {
+                        marks.put(row.getKey(), row.getValue());
+                    } else {
+                        TopicPartition partition = new TopicPartition(
+                                topic.substring(0, end), row.getKey().partition());
+                        waiting.computeIfAbsent(partition, absent -> new HashSet<>())
+                                .add(row.getValue().next());
+                    }
+                });
+        Map<TopicPartition, Stored> stored = new HashMap<>();
+        marks.forEach((partition, mark) ->
+                stored.put(partition, new Stored(mark, waiting.getOrDefault(partition, Set.of()))));
+        return stored;
     }
 
-    /** Returns null when nothing of the partition has been written. */
-    @Nullable
-    Mark mark(TopicPartition partition) {
-        Optional<Mark> mark =
-                database.call(handle -> handle.createQuery(dialect.select(table, List.of(next(), timestamp()), key()))
-                        .bind(0, connector)
-                        .bind(1, partition.topic())
-                        .bind(2, partition.partition())
-                        .map((row, context) -> {
-                            long next = row.getLong(1);
-                            long timestamp = row.getLong(2);
-                            return new Mark(next, row.wasNull() ? null : timestamp);
-                        })
-                        .findOne());
-        return mark.orElse(null);
+    /** Notes waiting records in the transaction that moves the marks past them. */
+    void beginWait(Handle handle, List<SinkRecord> records) throws SQLException {
+        if (records.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement batch =
+                handle.getConnection().prepareStatement(dialect.insert(table, columns.subList(0, 4)))) {
+            for (SinkRecord record : records) {
+                batch.setString(1, connector);
+                batch.setString(2, record.originalTopic() + WAITS_AT + record.originalKafkaOffset());
+                batch.setInt(3, record.originalKafkaPartition());
+                batch.setLong(4, record.originalKafkaOffset());
+                batch.addBatch();
+            }
+            batch.executeBatch();
+        }
+    }
+
+    /**
+     * Removes waiting records in the transaction that writes them.
+     *
+     * @throws MovedException when another task has written one
+     */
+    void endWait(Handle handle, TopicPartition partition, List<Long> offsets) {
+        if (deleteWaiting(handle, partition, offsets) != offsets.size()) {
+            throw new MovedException(partition);
+        }
+    }
+
+    void forgetWaiting(TopicPartition partition, List<Long> offsets) {
+        database.transaction(handle -> deleteWaiting(handle, partition, offsets));
+    }
+
+    private int deleteWaiting(Handle handle, TopicPartition partition, List<Long> offsets) {
+        List<String> key = List.of(columns.get(0), columns.get(2), columns.get(1));
+        int deleted = 0;
+        for (int from = 0; from < offsets.size(); from += OFFSETS_PER_STATEMENT) {
+            List<Long> some = offsets.subList(from, Math.min(offsets.size(), from + OFFSETS_PER_STATEMENT));
+            List<Object> values = new ArrayList<>(List.of(connector, partition.partition()));
+            some.forEach(offset -> values.add(partition.topic() + WAITS_AT + offset));
+            deleted += handle.execute(dialect.deleteAny(table, key, some.size()), values.toArray());
+        }
+        return deleted;
     }
 
     /**
@@ -192,12 +278,20 @@ final class SinkOffsets {
 
     /** Sets offsets on request; null removes the partition's. */
     void alter(Map<TopicPartition, @Nullable Long> offsets) {
-        database.transaction(handle -> offsets.forEach((partition, offset) -> {
-            handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
-            if (offset != null) {
-                insert(handle, partition, new Mark(offset, null));
-            }
-        }));
+        database.transaction(handle -> {
+            Map<TopicPartition, Stored> stored = read(handle);
+            offsets.forEach((partition, offset) -> {
+                handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
+                deleteWaiting(
+                        handle,
+                        partition,
+                        List.copyOf(
+                                stored.getOrDefault(partition, Stored.NOTHING).waiting()));
+                if (offset != null) {
+                    insert(handle, partition, new Mark(offset, null));
+                }
+            });
+        });
     }
 
     private void insert(Handle handle, TopicPartition partition, Mark to) {

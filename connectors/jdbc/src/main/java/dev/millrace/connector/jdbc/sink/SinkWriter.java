@@ -1,103 +1,82 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sql.Change;
-import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.DriverValues;
-import dev.millrace.connector.jdbc.sql.RowException;
-import dev.millrace.connector.jdbc.sql.RowMaker;
-import java.sql.PreparedStatement;
+import dev.millrace.connector.values.Printable;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes batches, each in one transaction with its offsets. A batch with a refused row is halved until the row is found;
- * the records before and after it are written in order.
+ * Writes batches, each in one transaction with its offsets. A batch with a refused row is halved until the row is found; the
+ * records before and after it are written in order. A batch that a foreign key refuses joins the {@link WaitingRows}.
  */
-final class SinkWriter {
+final class SinkWriter implements WaitingWriter {
 
     /** A record and its row. A record without a row has failed, and only moves the offset. */
     private record Item(SinkRecord record, @Nullable Row row) {}
 
-    /**
-     * A row to write.
-     *
-     * @param values for the driver, one for each column of the target
-     */
-    private record Row(
-            Change change, Tables.Target target, @Nullable Object[] values) {}
-
     /** The tables have changed since the rows were made. */
     private static final class TablesChangedException extends RuntimeException {
         private TablesChangedException() {
-            super("a table was changed by others", null, false, false);
+            super("a table was changed", null, false, false);
         }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkWriter.class);
     private static final int MOVED_MAX = 3;
-    private static final int CONFLICTS_MAX = 5;
 
     private final Database database;
-    private final JdbcSinkConfig config;
     private final Dialect dialect;
     private final Tables tables;
     private final RowMaker rows;
-    private final DriverValues driverValues;
-    private final @Nullable SinkOffsets offsets;
-    private final Progress progress;
-    private final @Nullable ErrantRecordReporter reporter;
-
-    /** Failed records of unfinished batches. Workers deliver the same objects again. */
-    private final Set<SinkRecord> setAside = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Transactions transactions;
+    private final Partitions partitions;
+    private final WaitingRows waiting;
+    private final BadRecords badRecords;
 
     private boolean tablesChecked;
+    private boolean waitingRowsAreStale;
     private int written;
 
-    /**
-     * Creates the writer.
-     *
-     * @param offsets null when the worker stores them
-     * @param reporter null when a failed record has to fail the task
-     */
     SinkWriter(
             Database database,
             JdbcSinkConfig config,
-            @Nullable SinkOffsets offsets,
-            Progress progress,
-            @Nullable ErrantRecordReporter reporter) {
+            Partitions partitions,
+            WaitingRows waiting,
+            BadRecords badRecords) {
         this.database = database;
-        this.config = config;
         this.dialect = config.dialect();
-        this.tables = new Tables(database, config);
-        this.rows = new RowMaker(config.rules(), tables::columns);
-        this.driverValues = new DriverValues(config.zone(), config.dateZone(), dialect);
-        this.offsets = offsets;
-        this.progress = progress;
-        this.reporter = reporter;
+        this.tables = new Tables(database, dialect, config.tableRules());
+        this.rows = new RowMaker(config.rowRules(), tables, dialect.types());
+        this.transactions = new Transactions(database, dialect, config.batchSize());
+        this.partitions = partitions;
+        this.waiting = waiting;
+        this.badRecords = badRecords;
     }
 
     /**
-     * Writes records, and returns when all are durable or reported as failed.
+     * Writes records, and returns when all are durable, waiting, or reported as failed.
      *
      * @throws JdbiException when the database failed; some records may have been written
      * @throws ConnectException in one line, for a record that can't be written; those before it are written
@@ -105,44 +84,66 @@ final class SinkWriter {
     void write(Collection<SinkRecord> records) {
         tablesChecked = false;
         int moved = 0;
+        Set<TopicPartition> full = waiting.full();
         List<SinkRecord> left = List.copyOf(records);
         while (!left.isEmpty()) {
-            List<SinkRecord> fresh = offsets == null ? left : progress.fresh(left);
+            List<SinkRecord> fresh = partitions.fresh(left, full);
             written = 0;
             try {
                 writeInOrder(fresh);
             } catch (TablesChangedException e) {
-                LOG.info("a table has changed and was read again: connector={}", config.connector());
-                rows.forget();
+                LOG.info("a table has changed and is read again");
+                forget();
             } catch (SinkOffsets.MovedException e) {
                 if (++moved == MOVED_MAX) {
                     throw new ConnectException(
                             e.getMessage() + "; is a connector of the same name running elsewhere?", e);
                 }
-                Progress.after(fresh).keySet().forEach(progress::reload);
+                partitions.reload();
             }
             left = fresh.subList(written, fresh.size());
         }
-        setAside.clear();
+        badRecords.endBatch();
+    }
+
+    /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
+    void retryWaiting() {
+        try {
+            if (waitingRowsAreStale) {
+                waiting.remake(this);
+                waitingRowsAreStale = false;
+            }
+            waiting.retry(this);
+            badRecords.endBatch();
+        } catch (TablesChangedException e) {
+            forget();
+        } catch (SinkOffsets.MovedException e) {
+            partitions.reload();
+        }
     }
 
     /** Forgets the known tables. */
     void forget() {
-        tables.forget();
         rows.forget();
+        waitingRowsAreStale = true;
+    }
+
+    /** Returns "table NAME: " for a failure in a table that it does not name; else "". */
+    String takeFailedTable(JdbiException failure) {
+        return transactions.takeFailedTable(failure);
     }
 
     private void writeInOrder(List<SinkRecord> records) {
         List<Item> items = new ArrayList<>(records.size());
         for (SinkRecord record : records) {
             try {
-                items.add(new Item(record, row(record)));
+                items.add(new Item(record, rows.make(record)));
             } catch (RowException e) {
                 checkTables();
-                if (reporter == null) {
+                if (badRecords.failTheTask()) {
                     writeHalving(items);
                 }
-                setAside(record, e.reason(), e);
+                badRecords.setAside(record, e.reason(), e);
                 items.add(new Item(record, null));
             } catch (ConnectException e) {
                 checkTables();
@@ -151,20 +152,6 @@ final class SinkWriter {
             }
         }
         writeHalving(items);
-    }
-
-    private Row row(SinkRecord record) throws RowException {
-        Change change = rows.make(record);
-        Tables.Target target = tables.target(change);
-        @Nullable Object[] values = new Object[change.values().length];
-        for (int i = 0; i < values.length; i++) {
-            try {
-                values[i] = driverValues.fit(target.types().get(i), change.values()[i]);
-            } catch (RowException e) {
-                throw new RowException("column '" + target.columns().get(i) + "' " + e.reason());
-            }
-        }
-        return new Row(change, target, values);
     }
 
     /** Checks once per batch whether a failure comes from an outdated table definition. */
@@ -178,162 +165,120 @@ final class SinkWriter {
     }
 
     private void writeHalving(List<Item> items) {
-        try {
-            commitDespiteConflicts(items);
-        } catch (JdbiException e) {
-            SQLException failure = Database.cause(e);
-            if (failure == null || database.isTransient(e)) {
-                throw e;
-            }
-            checkTables();
-            if (!dialect.isOfRecord(failure)) {
-                throw e;
-            }
-            if (items.size() == 1) {
-                SinkRecord record = items.get(0).record();
-                setAside(record, config.explain(failure), database.shown(e));
-                commit(List.of(new Item(record, null)));
-                return;
-            }
-            int half = items.size() / 2;
-            writeHalving(items.subList(0, half));
-            writeHalving(items.subList(half, items.size()));
-        }
-    }
-
-    /** Runs a transaction again that the database undid for the sake of another one, before the worker's long pause. */
-    private void commitDespiteConflicts(List<Item> items) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                commit(items);
-                return;
-            } catch (JdbiException e) {
-                SQLException failure = Database.cause(e);
-                if (failure == null || !dialect.isConflict(failure) || attempt == CONFLICTS_MAX) {
-                    throw e;
-                }
-                LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
-            }
-        }
-    }
-
-    private void commit(List<Item> items) {
-        if (items.isEmpty()) {
+        Refusal refusal = items.isEmpty() ? null : commit(items, false);
+        if (refusal == null) {
             return;
         }
-        Map<TopicPartition, Mark> after =
-                Progress.after(items.stream().map(Item::record).toList());
-        database.transaction(handle -> {
-            if (offsets != null) {
-                // First, so that a replaced task waits here and then learns of its replacement.
-                for (Map.Entry<TopicPartition, Mark> move : after.entrySet()) {
-                    offsets.move(handle, move.getKey(), progress.mark(move.getKey()), move.getValue());
+        if (refusal.byForeignKey()) {
+            commit(items, true);
+            return;
+        }
+        checkTables();
+        if (items.size() == 1) {
+            Item item = items.get(0);
+            refuse(item.record(), Objects.requireNonNull(item.row()), refusal);
+            commit(List.of(new Item(item.record(), null)), false);
+            return;
+        }
+        writeHalving(items.subList(0, items.size() / 2));
+        writeHalving(items.subList(items.size() / 2, items.size()));
+    }
+
+    /** Writes the rows that need not wait, and moves the offsets past all of them. */
+    private @Nullable Refusal commit(List<Item> items, boolean allWait) {
+        List<Row> now = new ArrayList<>(items.size());
+        List<SinkRecord> done = new ArrayList<>(items.size());
+        List<Item> later = new ArrayList<>();
+        boolean anyWaits = !waiting.isEmpty();
+        waiting.whileUnchanged(() -> {
+            for (Item item : items) {
+                Row row = item.row();
+                if (row == null) {
+                    done.add(item.record());
+                } else if (allWait || (anyWaits && waiting.hasChangeOf(Progress.partition(item.record()), row))) {
+                    later.add(item);
+                } else {
+                    done.add(item.record());
+                    now.add(row);
                 }
             }
-            apply(handle, items);
         });
-        if (offsets != null) {
-            progress.moved(after);
+        Partitions.Move move =
+                partitions.move(done, later.stream().map(Item::record).toList());
+        Refusal refusal = attempt(move::store, now, false);
+        if (refusal == null) {
+            move.committed();
+            later.forEach(item ->
+                    waiting.add(Progress.partition(item.record()), item.record(), Objects.requireNonNull(item.row())));
+            written += items.size();
         }
-        written += items.size();
+        return refusal;
     }
 
-    /** Sends rows with the same statement together, in their order. */
-    private void apply(Handle handle, List<Item> items) throws SQLException {
-        List<Row> run = new ArrayList<>();
-        for (Item item : items) {
-            Row row = item.row();
-            if (row == null) {
-                continue;
-            }
-            if (!run.isEmpty() && (run.size() == config.batchSize() || !isSameStatement(run.get(0), row))) {
-                execute(handle, run);
-                run.clear();
-            }
-            run.add(row);
-        }
-        if (!run.isEmpty()) {
-            execute(handle, run);
-        }
-    }
-
-    private static boolean isSameStatement(Row first, Row row) {
-        return row.change().columns() == first.change().columns()
-                && row.change().kind() == first.change().kind();
-    }
-
-    /** Uses the driver's batch: the values are ready for it, and Jdbi would look up a converter for each one. */
-    private void execute(Handle handle, List<Row> run) throws SQLException {
-        Change first = run.get(0).change();
-        int keys = (int) first.columns().stream().filter(Column::key).count();
-        boolean keyOnce = first.kind() == Change.Kind.WRITE
-                && config.insertMode() == JdbcSinkConfig.InsertMode.UPSERT
-                && dialect.upsertsKeyOnce();
-        boolean keysLast = first.kind() == Change.Kind.WRITE && config.insertMode() == JdbcSinkConfig.InsertMode.UPDATE;
-        try (PreparedStatement batch = handle.getConnection()
-                .prepareStatement(statement(first, run.get(0).target(), keys))) {
-            for (Row row : keyOnce ? lastOfEachKey(run, keys) : run) {
-                @Nullable Object[] values = row.values();
-                for (int i = 0; i < values.length; i++) {
-                    int column = keysLast ? (i + keys) % values.length : i;
-                    batch.setObject(i + 1, values[column]);
-                }
-                batch.addBatch();
-            }
-            batch.executeBatch();
-        }
-    }
-
-    /** The last upsert of a key decides about its row. */
-    private static Collection<Row> lastOfEachKey(List<Row> run, int keys) {
-        Map<List<?>, Row> last = new LinkedHashMap<>();
-        for (Row row : run) {
-            last.put(Arrays.asList(row.values()).subList(0, keys), row);
-        }
-        return last.values();
-    }
-
-    private String statement(Change change, Tables.Target target, int keys) {
-        List<String> keyNames = target.columns().subList(0, keys);
-        List<String> others = target.columns().subList(keys, target.columns().size());
-        if (change.kind() == Change.Kind.DELETE) {
-            return dialect.delete(target.table(), keyNames);
-        }
-        return switch (config.insertMode()) {
-            case INSERT -> dialect.insert(target.table(), target.columns());
-            case UPSERT -> dialect.upsert(target.table(), keyNames, others);
-            case UPDATE -> {
-                if (others.isEmpty()) {
-                    throw new ConnectException(
-                            "table " + target.table()
-                                    + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");
-                }
-                yield dialect.update(target.table(), keyNames, others);
-            }
-        };
-    }
-
-    /** Reports a failed record and waits for the result, so that the offset does not pass it before. */
-    private void setAside(SinkRecord record, String reason, Exception cause) {
-        if (setAside.contains(record)) {
-            return;
-        }
-        String message = "topic " + record.originalTopic() + " partition " + record.originalKafkaPartition()
-                + " offset " + record.originalKafkaOffset() + ": " + reason;
-        if (reporter == null) {
-            throw new ConnectException(
-                    message + "; correct the record or the table, or set errors.tolerance=all and"
-                            + " errors.deadletterqueue.topic.name to set such records aside",
-                    cause);
-        }
+    private @Nullable Refusal attempt(HandleConsumer<SQLException> offsets, List<Row> changes, boolean defers) {
         try {
-            reporter.report(record, new ConnectException(message, cause)).get();
-            setAside.add(record);
-        } catch (ExecutionException e) {
-            throw new ConnectException(message + "; it could not be set aside: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("stopped while a record was being set aside", e);
+            return transactions.write(offsets, changes, defers);
+        } catch (JdbiException e) {
+            if (!database.isTransient(e)) {
+                checkTables();
+            }
+            throw e;
+        }
+    }
+
+    /** Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong. */
+    private void refuse(SinkRecord record, Row row, Refusal refusal) {
+        if (dialect.isNullViolation(refusal.failure()) && record.value() instanceof Struct && tables.allowNulls(row)) {
+            throw new TablesChangedException();
+        }
+        badRecords.setAside(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
+    }
+
+    @Override
+    public Outcome write(List<Row> changes, List<WaitingRow> done) {
+        Refusal refusal = attempt(changes, done);
+        if (refusal == null) {
+            return Outcome.WRITTEN;
+        }
+        return refusal.byForeignKey() ? Outcome.BLOCKED : Outcome.REFUSED;
+    }
+
+    private @Nullable Refusal attempt(List<Row> changes, List<WaitingRow> done) {
+        List<SinkRecord> records = done.stream().map(WaitingRow::record).toList();
+        return attempt(handle -> partitions.endWait(handle, records), changes, true);
+    }
+
+    @Override
+    public boolean finish(WaitingRow row, boolean overdue) {
+        Refusal refusal = attempt(List.of(row.row()), List.of(row));
+        if (refusal == null) {
+            return true;
+        }
+        if (!refusal.byForeignKey()) {
+            checkTables();
+            refuse(row.record(), row.row(), refusal);
+        } else if (overdue) {
+            String reason =
+                    Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
+            badRecords.setAside(
+                    row.record(),
+                    Printable.line(reason) + ", and no record has changed that within " + Settings.FOREIGN_KEY_WAIT_MS,
+                    database.shown(refusal.cause()));
+        } else {
+            return false;
+        }
+        attempt(List.of(), List.of(row));
+        return true;
+    }
+
+    @Override
+    public @Nullable Row remake(WaitingRow row) {
+        try {
+            return rows.make(row.record());
+        } catch (RowException e) {
+            badRecords.setAside(row.record(), e.reason(), e);
+            attempt(List.of(), List.of(row));
+            return null;
         }
     }
 }

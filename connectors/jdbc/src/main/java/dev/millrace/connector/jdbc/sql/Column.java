@@ -1,5 +1,9 @@
 package dev.millrace.connector.jdbc.sql;
 
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueType;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 
@@ -7,18 +11,56 @@ import org.apache.kafka.connect.data.Schema;
  * A column that a record writes.
  *
  * @param name as in the record; the table may have it in another case
- * @param type the Connect schema of the values
+ * @param type the Connect schema that a new column is made for
  * @param key whether it is part of the primary key
  */
 public record Column(String name, Schema type, boolean key) {
+
+    /** The least precision of a new decimal column, and the most that many programs read. */
+    private static final int DECIMAL_PRECISION = 38;
+
+    /** The JDBC source gives this scale, or a larger one, to the values of a column that declares none. */
+    private static final int UNDECLARED_SCALE = 18;
 
     /** Returns whether a new column may be null. */
     public boolean nullable() {
         return !key && type.isOptional();
     }
 
+    ValueType valueType() {
+        return ValueType.of(type);
+    }
+
+    /** Returns whether a timestamp comes as text with its zone. */
+    boolean isZoned() {
+        return LogicalType.of(type) == LogicalType.ZONED_TIMESTAMP;
+    }
+
+    /** Returns whether later decimals may have any number of digits before and after the point. */
+    boolean hasAnyScale() {
+        return LogicalType.of(type) == LogicalType.VARIABLE_SCALE_DECIMAL
+                || (declaredPrecision() == 0 && scale() >= UNDECLARED_SCALE);
+    }
+
     /** Returns the digits after the decimal point of a decimal. */
     int scale() {
-        return Math.max(0, Integer.parseInt(type.parameters().get(Decimal.SCALE_FIELD)));
+        return Math.max(0, parameter(Decimal.SCALE_FIELD));
+    }
+
+    /** Returns the digits that the source's column has; 0 when the schema does not tell. */
+    int declaredPrecision() {
+        int precision = parameter("connect.decimal.precision");
+        return precision <= 0 ? 0 : precision + Math.max(0, -parameter(Decimal.SCALE_FIELD));
+    }
+
+    /** Returns the digits of a new decimal column. */
+    int precision() {
+        return Math.max(Math.max(DECIMAL_PRECISION, declaredPrecision()), scale());
+    }
+
+    private int parameter(String parameter) {
+        String value = Objects.requireNonNullElse(type.parameters(), Map.<String, String>of())
+                .getOrDefault(parameter, "");
+        return value.matches("-?\\d{1,9}") ? Integer.parseInt(value) : 0;
     }
 }

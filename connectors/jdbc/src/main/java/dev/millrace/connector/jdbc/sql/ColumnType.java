@@ -1,85 +1,73 @@
 package dev.millrace.connector.jdbc.sql;
 
-import java.sql.Types;
-import org.apache.kafka.connect.data.Date;
-import org.apache.kafka.connect.data.Decimal;
-import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The type of an existing column.
  *
- * @param name as the database writes it
- * @param size the most characters or digits; 0 when unknown
- * @param scale digits after the decimal point, for {@link Kind#DECIMAL}
- * @param schema of the values that a record without a schema must have for the column; {@link #ANY} leaves it to the driver
+ * @param name as the database declares it, with its sizes
+ * @param size the most characters, bytes, bits or digits, or 0 without a limit; of an interval, the index of its last field
+ *     in {@link #INTERVAL_FIELDS}
+ * @param scale the digits after the decimal point or after the second
+ * @param element the type of an array's elements
  */
-public record ColumnType(Kind kind, String name, int size, int scale, Schema schema) {
+public record ColumnType(
+        Kind kind,
+        String name,
+        int size,
+        int scale,
+        @Nullable ColumnType element) {
 
-    /** The kinds of types that {@link DriverValues} and dialects treat differently. */
+    /** The scale of numbers whose decimal point may be anywhere. */
+    public static final int ANY_SCALE = Integer.MAX_VALUE;
+
+    public static final List<String> INTERVAL_FIELDS = List.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
+
+    /** The kinds of types whose values are converted and checked alike. */
     public enum Kind {
         WHOLE_NUMBER,
         DECIMAL,
+        FLOAT32,
+        FLOAT64,
         BOOLEAN,
         TEXT,
+        /** Text that the database fills with blanks. */
+        PADDED_TEXT,
         BYTES,
+        /** Bytes that the database fills with zeros. */
+        PADDED_BYTES,
+        BITS,
         DATE,
         TIME,
         TIME_WITH_ZONE,
         TIMESTAMP,
         TIMESTAMP_WITH_ZONE,
+        INTERVAL,
         ENUM,
         JSON,
         ARRAY,
-        /** The driver or the database converts the values. */
+        /** The database reads the values from text. */
         OTHER
     }
 
-    /** The schema name of values that are passed unchanged. */
-    static final String ANY = "any";
+    static ColumnType of(Kind kind, String name) {
+        return of(kind, name, 0, ANY_SCALE);
+    }
 
-    /**
-     * Returns the column type for a JDBC type.
-     *
-     * @param type of {@link Types}
-     */
-    public static ColumnType of(int type, String name, int size, int scale, boolean nullable) {
-        return switch (type) {
-            case Types.TINYINT -> of(Kind.WHOLE_NUMBER, name, SchemaBuilder.int8(), nullable);
-            case Types.SMALLINT -> of(Kind.WHOLE_NUMBER, name, SchemaBuilder.int16(), nullable);
-            case Types.INTEGER -> of(Kind.WHOLE_NUMBER, name, SchemaBuilder.int32(), nullable);
-            case Types.BIGINT -> of(Kind.WHOLE_NUMBER, name, SchemaBuilder.int64(), nullable);
-            case Types.REAL -> of(Kind.OTHER, name, SchemaBuilder.float32(), nullable);
-            case Types.FLOAT, Types.DOUBLE -> of(Kind.OTHER, name, SchemaBuilder.float64(), nullable);
-            case Types.NUMERIC, Types.DECIMAL ->
-                new ColumnType(Kind.DECIMAL, name, size, scale, schema(Decimal.builder(scale), nullable));
-            case Types.BOOLEAN, Types.BIT -> of(Kind.BOOLEAN, name, SchemaBuilder.bool(), nullable);
-            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
-                of(Kind.BYTES, name, SchemaBuilder.bytes(), nullable);
-            case Types.DATE -> of(Kind.DATE, name, Date.builder(), nullable);
-            case Types.TIME -> of(Kind.TIME, name, Time.builder(), nullable);
-            case Types.TIME_WITH_TIMEZONE -> of(Kind.TIME_WITH_ZONE, name, Time.builder(), nullable);
-            case Types.TIMESTAMP -> of(Kind.TIMESTAMP, name, Timestamp.builder(), nullable);
-            case Types.TIMESTAMP_WITH_TIMEZONE -> of(Kind.TIMESTAMP_WITH_ZONE, name, Timestamp.builder(), nullable);
-            case Types.ARRAY -> any(Kind.ARRAY, name, nullable);
-            case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB, Types.NCHAR, Types.NVARCHAR, Types.NCLOB ->
-                new ColumnType(Kind.TEXT, name, size, 0, schema(SchemaBuilder.string(), nullable));
-            default -> any(Kind.OTHER, name, nullable);
+    static ColumnType of(Kind kind, String name, int size, int scale) {
+        return new ColumnType(kind, name, size, scale, null);
+    }
+
+    static ColumnType arrayOf(ColumnType element, String name) {
+        return new ColumnType(Kind.ARRAY, name, 0, 0, element);
+    }
+
+    /** Returns whether the values are dates, times of day or timestamps. */
+    public boolean isTemporal() {
+        return switch (kind) {
+            case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> true;
+            default -> false;
         };
-    }
-
-    /** Returns a type that accepts values of several schemas. */
-    static ColumnType any(Kind kind, String name, boolean nullable) {
-        return of(kind, name, SchemaBuilder.string().name(ANY), nullable);
-    }
-
-    static ColumnType of(Kind kind, String name, SchemaBuilder schema, boolean nullable) {
-        return new ColumnType(kind, name, 0, 0, schema(schema, nullable));
-    }
-
-    private static Schema schema(SchemaBuilder schema, boolean nullable) {
-        return nullable ? schema.optional().build() : schema.build();
     }
 }

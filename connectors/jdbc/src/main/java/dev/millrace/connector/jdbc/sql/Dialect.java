@@ -1,10 +1,19 @@
 package dev.millrace.connector.jdbc.sql;
 
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.HexFormat;
+import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +29,11 @@ public interface Dialect {
 
     /** The supported URLs, for an error message. */
     String KNOWN = "jdbc:postgresql:, jdbc:mysql:, jdbc:mariadb:, jdbc:sqlite: or jdbc:h2:";
+
+    /** The explanation for an upsert that has nothing to compare. */
+    String NO_UNIQUE_KEY =
+            "the table has no primary key or unique constraint on just the columns of pk.fields, which an"
+                    + " upsert needs; add one, or set insert.mode=insert";
 
     /** Returns the dialect for a URL, or null. */
     static @Nullable Dialect of(String url) {
@@ -75,6 +89,15 @@ public interface Dialect {
     }
 
     /**
+     * Returns a statement that limits the waits of the transaction that it begins; null where the session has the limits.
+     *
+     * @param idleTimeoutMs after which the server ends an idle transaction; 0 for no limit
+     */
+    default @Nullable String limitTransaction(int idleTimeoutMs) {
+        return null;
+    }
+
+    /**
      * Returns a query that ends the sessions that stay idle in a transaction on a table, with a row for each; null if the
      * database needs or has none. Its parameters are the schema or null, the table, and the idle time in milliseconds.
      */
@@ -89,9 +112,23 @@ public interface Dialect {
     @Nullable
     String runningCode(String url);
 
-    /** Returns the type of an existing column from the columns of {@link java.sql.DatabaseMetaData#getColumns}. */
-    default ColumnType existingType(int type, String name, int size, int scale, boolean nullable) {
-        return ColumnType.of(type, name, size, scale, nullable);
+    SqlTypes types();
+
+    /**
+     * Returns a query for a table's columns in their order, with the parts of {@link TableColumn} and the type as its
+     * declaration. The parameters are the table's schema or null, and its name. Drivers tell too little about types.
+     */
+    String columnsQuery();
+
+    /**
+     * Returns a query for all foreign keys, with a row for each column in the key's order: a name that tells the keys apart;
+     * schema, table and column of the child; the same of the parent; and the two flags of {@link ForeignKey}.
+     */
+    String foreignKeysQuery();
+
+    /** Returns a statement that moves the checks of deferrable keys to the end of its transaction, or null. */
+    default @Nullable String deferChecks() {
+        return null;
     }
 
     /** Returns whether a name before the table's is that of a database (a catalog in JDBC), not of a schema. */
@@ -104,43 +141,19 @@ public interface Dialect {
         return null;
     }
 
-    /** Returns whether a column holds structs, maps and lists as JSON documents. */
-    default boolean holdsDocuments(ColumnType column) {
-        return column.kind() == ColumnType.Kind.JSON;
+    /** Returns a statement that writes a row, and replaces one with the same key. The keys' values come first. */
+    default String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
+        String changes = others.stream()
+                .filter(column -> !column.identity())
+                .map(column -> quote(column.name()) + " = EXCLUDED." + quote(column.name()))
+                .collect(Collectors.joining(", "));
+        return insertRow(table, Stream.concat(keys.stream(), others.stream()).toList()) + " ON CONFLICT ("
+                + list(names(keys)) + ") DO " + (changes.isEmpty() ? "NOTHING" : "UPDATE SET " + changes);
     }
 
-    /** Returns the driver's value for a JSON document. */
-    default Object json(String document) {
-        return document;
-    }
-
-    /** Returns the driver's value for an array. */
-    default Object array(List<?> elements) throws RowException {
-        return elements.toArray();
-    }
-
-    /**
-     * Returns the driver's value for one that {@link DriverValues} has converted for its column.
-     *
-     * @throws RowException when the column can't hold it
-     */
-    default Object driverValue(ColumnType column, Object value) throws RowException {
-        return value;
-    }
-
-    /** Returns the type of a column for a CREATE or ALTER statement. */
-    String columnType(Column column);
-
-    /** Returns a statement that writes a row, and replaces one with the same key. */
-    default String upsert(TableName table, List<String> keys, List<String> others) {
-        return insert(table, Stream.concat(keys.stream(), others.stream()).toList())
-                + " ON CONFLICT (" + list(keys) + ") DO "
-                + (others.isEmpty()
-                        ? "NOTHING"
-                        : "UPDATE SET "
-                                + others.stream()
-                                        .map(name -> quote(name) + " = EXCLUDED." + quote(name))
-                                        .collect(Collectors.joining(", ")));
+    /** Returns whether an upsert adds a row each time, without an error, when the table has no unique key. */
+    default boolean upsertsWithoutKey() {
+        return false;
     }
 
     /** Returns whether the database loses rows that others commit while it alters their table. */
@@ -178,6 +191,22 @@ public interface Dialect {
     /** Returns whether a row with this key exists. */
     boolean isDuplicateKey(SQLException failure);
 
+    /** Returns whether a row lacks its parent, or still has children. */
+    boolean isForeignKeyViolation(SQLException failure);
+
+    /** Returns whether a NOT NULL column has no value. */
+    default boolean isNullViolation(SQLException failure) {
+        return "23502".equals(failure.getSQLState());
+    }
+
+    /**
+     * Returns a statement that changes nothing, and fails when the column refuses its parameter; null if the database's own
+     * messages name the column.
+     */
+    default @Nullable String probe(TableName table, TableColumn column) {
+        return null;
+    }
+
     /**
      * Returns the failure in one line with the remedy if it is known, without statement, values and settings of the URL.
      */
@@ -195,6 +224,15 @@ public interface Dialect {
         return "INSERT INTO " + quote(table) + " (" + list(columns) + ") VALUES (" + placeholders(columns.size()) + ")";
     }
 
+    /** Returns an INSERT statement whose values count for identity columns too. */
+    default String insertRow(TableName table, List<TableColumn> columns) {
+        if (columns.stream().noneMatch(TableColumn::identity)) {
+            return insert(table, names(columns));
+        }
+        return "INSERT INTO " + quote(table) + " (" + list(names(columns)) + ") OVERRIDING SYSTEM VALUE VALUES ("
+                + placeholders(columns.size()) + ")";
+    }
+
     default String update(TableName table, List<String> keys, List<String> others) {
         return "UPDATE " + quote(table) + " SET "
                 + others.stream().map(name -> quote(name) + " = ?").collect(Collectors.joining(", ")) + where(keys);
@@ -208,58 +246,92 @@ public interface Dialect {
         return "DELETE FROM " + quote(table) + where(keys);
     }
 
+    /** Returns a DELETE statement that compares its last key with a number of values. */
+    default String deleteAny(TableName table, List<String> keys, int values) {
+        int last = keys.size() - 1;
+        return delete(table, keys.subList(0, last)) + " AND " + quote(keys.get(last)) + " IN (" + placeholders(values)
+                + ")";
+    }
+
+    /** Returns a query of one row, which tells for each of several keys whether the table has it. */
+    default String exists(TableName table, List<String> keys, int count) {
+        return "SELECT "
+                + String.join(
+                        ", ", Collections.nCopies(count, "EXISTS (SELECT 1 FROM " + quote(table) + where(keys) + ")"));
+    }
+
     /**
      * Returns a CREATE TABLE statement.
      *
      * @param zone in which default values that are moments are stored
      */
-    default String createTable(TableName table, List<Column> columns, ZoneId zone) {
+    default String createTable(TableName table, List<Column> columns, ZoneId zone) throws ValueException {
+        List<Column> keys = columns.stream().filter(Column::key).toList();
         StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + quote(table) + " (");
         for (Column column : columns) {
-            sql.append(definition(column, zone)).append(", ");
+            sql.append(definition(column, keys, zone)).append(", ");
         }
-        List<String> keys =
-                columns.stream().filter(Column::key).map(Column::name).toList();
         if (keys.isEmpty()) {
             sql.setLength(sql.length() - 2);
         } else {
-            sql.append("PRIMARY KEY (").append(list(keys)).append(')');
+            sql.append("PRIMARY KEY (")
+                    .append(list(keys.stream().map(Column::name).toList()))
+                    .append(')');
         }
         return sql.append(')').toString();
     }
 
     /** Returns an ALTER TABLE statement. */
-    default String addColumn(TableName table, Column column, ZoneId zone) {
-        return "ALTER TABLE " + quote(table) + " ADD COLUMN " + definition(column, zone);
+    default String addColumn(TableName table, Column column, ZoneId zone) throws ValueException {
+        return "ALTER TABLE " + quote(table) + " ADD COLUMN " + definition(column, List.of(), zone);
+    }
+
+    /** Returns a query whose second column is the table's definition, where {@link #allowNull} needs that; else null. */
+    default @Nullable String definitionQuery(TableName table) {
+        return null;
+    }
+
+    /** Returns a statement that removes NOT NULL from a column. */
+    default String allowNull(TableName table, String column, String tableDefinition) {
+        return "ALTER TABLE " + quote(table) + " ALTER COLUMN " + quote(column) + " DROP NOT NULL";
     }
 
     /**
      * Returns a column's definition. A required field with a default fills the existing rows, as a reader of the record's
      * schema would.
      */
-    private String definition(Column column, ZoneId zone) {
-        String definition = quote(column.name()) + " " + columnType(column);
+    private String definition(Column column, List<Column> keys, ZoneId zone) throws ValueException {
+        String type = types().declaration(column, keys);
+        String definition = quote(column.name()) + " " + type;
         if (column.nullable()) {
             return definition;
         }
-        Object value = Values.ofSchema(column.type(), column.type().defaultValue());
-        if (value instanceof Instant instant) {
-            value = Moments.write(LocalDateTime.ofInstant(instant, zone));
+        try {
+            Object value = defaultValue(column, type, zone);
+            return definition + (value == null ? "" : " DEFAULT " + types().literal(value)) + " NOT NULL";
+        } catch (ValueException e) {
+            throw e.in(column.name());
         }
-        if (value instanceof Map || value instanceof List) {
-            value = Json.write(value);
-        }
-        return definition + (value == null ? "" : " DEFAULT " + literal(value)) + " NOT NULL";
     }
 
-    /** Returns the SQL for a column's default value. */
-    default String literal(Object value) {
-        if (value instanceof byte[] bytes) {
-            return "X'" + HexFormat.of().formatHex(bytes) + "'";
+    private static @Nullable Object defaultValue(Column column, String type, ZoneId zone) throws ValueException {
+        Object given = column.type().defaultValue();
+        if (ValueText.isNested(given)) {
+            return new JsonWriter(ValueText.COMPACT).text(column.type(), given);
         }
-        return value instanceof Number || value instanceof Boolean
-                ? value.toString()
-                : "'" + value.toString().replace("'", "''") + "'";
+        Object value = ConnectValues.toJava(column.type(), given);
+        if (value instanceof Instant || value instanceof LocalDateTime) {
+            return SqlText.of(Times.toLocalTimestamp(value, zone));
+        }
+        if (value instanceof Duration) {
+            return type.equals("INTERVAL") ? value : given;
+        }
+        boolean isText = value instanceof Temporal || (value instanceof Number && Numbers.notFinite(value) != null);
+        return isText && value != null ? ValueText.plain(ZoneOffset.UTC).of(null, value) : value;
+    }
+
+    static List<String> names(List<TableColumn> columns) {
+        return columns.stream().map(TableColumn::name).toList();
     }
 
     private String list(List<String> names) {

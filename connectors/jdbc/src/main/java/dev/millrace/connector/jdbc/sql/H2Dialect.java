@@ -1,8 +1,9 @@
 package dev.millrace.connector.jdbc.sql;
 
-import java.nio.charset.StandardCharsets;
+import dev.millrace.connector.values.Printable;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,12 +19,13 @@ public final class H2Dialect implements Dialect {
     /** Less than the five seconds that a worker gives a task to stop. A task can't stop while it waits for a lock. */
     private static final int LOCK_TIMEOUT_MS = 4_000;
 
-    private static final int DECIMAL_PRECISION = 38;
+    private static final SqlTypes TYPES = new H2Types();
 
     private static final int DATABASE_ALREADY_OPEN = 90020;
     private static final int WRONG_USER_OR_PASSWORD = 28000;
     private static final int DATABASE_NOT_FOUND = 90146;
     private static final int DUPLICATE_KEY = 23505;
+    private static final Set<Integer> FOREIGN_KEY = Set.of(23503, 23506);
     private static final int ADMIN_RIGHTS_REQUIRED = 90040;
     private static final int URL_FORMAT = 90046;
     private static final int IMPLICIT_PATH = 90011;
@@ -98,58 +100,69 @@ public final class H2Dialect implements Dialect {
         return H2Url.of(url).runningCode();
     }
 
-    /**
-     * The standard has no type codes for some of H2's types: UUID has that of binary, and DECFLOAT that of a decimal
-     * without digits.
-     */
     @Override
-    public ColumnType existingType(int type, String name, int size, int scale, boolean nullable) {
-        if (name.startsWith("ENUM(")) {
-            return ColumnType.any(ColumnType.Kind.ENUM, "ENUM", nullable);
+    public SqlTypes types() {
+        return TYPES;
+    }
+
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT C.COLUMN_NAME, DATA_TYPE_SQL(C.TABLE_SCHEMA, C.TABLE_NAME, 'TABLE', C.DTD_IDENTIFIER), C.IS_NULLABLE = 'YES',
+                  C.COLUMN_DEFAULT IS NOT NULL OR C.IS_IDENTITY = 'YES', C.IS_GENERATED = 'ALWAYS', C.IDENTITY_GENERATION = 'ALWAYS',
+                  C.COLUMN_NAME IN (
+                    SELECT K.COLUMN_NAME FROM INFORMATION_SCHEMA.TABLE_CONSTRAINTS T JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE K
+                      ON K.TABLE_SCHEMA = ?1 AND K.TABLE_NAME = ?2 AND K.CONSTRAINT_NAME = T.CONSTRAINT_NAME
+                    WHERE T.TABLE_SCHEMA = ?1 AND T.TABLE_NAME = ?2 AND T.CONSTRAINT_TYPE = 'PRIMARY KEY')
+                FROM INFORMATION_SCHEMA.COLUMNS C WHERE C.TABLE_SCHEMA = ?1 AND C.TABLE_NAME = ?2 ORDER BY C.ORDINAL_POSITION""";
+    }
+
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT CONCAT(R.CONSTRAINT_SCHEMA, ' ', R.CONSTRAINT_NAME), C.TABLE_SCHEMA, C.TABLE_NAME, C.COLUMN_NAME,
+                  P.TABLE_SCHEMA, P.TABLE_NAME, P.COLUMN_NAME, FALSE, R.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
+                FROM INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS R
+                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE C
+                  ON C.CONSTRAINT_SCHEMA = R.CONSTRAINT_SCHEMA AND C.CONSTRAINT_NAME = R.CONSTRAINT_NAME
+                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE P ON P.CONSTRAINT_SCHEMA = R.UNIQUE_CONSTRAINT_SCHEMA
+                  AND P.CONSTRAINT_NAME = R.UNIQUE_CONSTRAINT_NAME AND P.ORDINAL_POSITION = C.POSITION_IN_UNIQUE_CONSTRAINT
+                ORDER BY C.ORDINAL_POSITION""";
+    }
+
+    @Override
+    public String probe(TableName table, TableColumn column) {
+        return "SELECT CAST(? AS " + column.type().name() + ")";
+    }
+
+    /** The short form of MERGE is faster, but takes no values for identity columns. */
+    @Override
+    public String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
+        List<TableColumn> all = Stream.concat(keys.stream(), others.stream()).toList();
+        String columns = all.stream().map(column -> quote(column.name())).collect(Collectors.joining(", "));
+        List<String> values = new ArrayList<>();
+        List<String> matches = new ArrayList<>();
+        List<String> changes = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            values.add("?" + (i + 1));
+            if (i < keys.size() || !all.get(i).identity()) {
+                (i < keys.size() ? matches : changes).add(quote(all.get(i).name()) + " = ?" + (i + 1));
+            }
         }
-        return switch (name) {
-            case "JSON" -> ColumnType.any(ColumnType.Kind.JSON, name, nullable);
-            case "UUID", "DECFLOAT" -> ColumnType.any(ColumnType.Kind.OTHER, name, nullable);
-            default -> Dialect.super.existingType(type, name, size, scale, nullable);
-        };
-    }
-
-    /** H2 reads bytes as a document, and text as a JSON string. */
-    @Override
-    public Object json(String document) {
-        return document.getBytes(StandardCharsets.UTF_8);
-    }
-
-    @Override
-    public String columnType(Column column) {
-        return switch (ValueType.of(column.type())) {
-            case INT8 -> "TINYINT";
-            case INT16 -> "SMALLINT";
-            case INT32 -> "INTEGER";
-            case INT64 -> "BIGINT";
-            case FLOAT32 -> "REAL";
-            case FLOAT64 -> "DOUBLE PRECISION";
-            case BOOLEAN -> "BOOLEAN";
-            // These end at a million characters, like records. The large object types can't be compared.
-            case STRING -> "CHARACTER VARYING";
-            case BYTES -> "BINARY VARYING";
-            case DECIMAL -> "DECIMAL(" + DECIMAL_PRECISION + ", " + column.scale() + ")";
-            case DATE -> "DATE";
-            case TIME -> "TIME(3)";
-            case TIME_MICROS -> "TIME(6)";
-            case TIMESTAMP -> "TIMESTAMP(3)";
-            case TIMESTAMP_MICROS -> "TIMESTAMP(6)";
-            case TIMESTAMP_WITH_ZONE -> "TIMESTAMP(6) WITH TIME ZONE";
-            case JSON -> "JSON";
-        };
+        if (all.stream().noneMatch(TableColumn::identity)) {
+            return "MERGE INTO " + quote(table) + " (" + columns + ") KEY ("
+                    + keys.stream().map(key -> quote(key.name())).collect(Collectors.joining(", ")) + ") VALUES ("
+                    + String.join(", ", values) + ")";
+        }
+        return "MERGE INTO " + quote(table) + " USING DUAL ON " + String.join(" AND ", matches)
+                + (changes.isEmpty() ? "" : " WHEN MATCHED THEN UPDATE SET " + String.join(", ", changes))
+                + " WHEN NOT MATCHED THEN INSERT (" + columns + ") OVERRIDING SYSTEM VALUE VALUES ("
+                + String.join(", ", values) + ")";
     }
 
     @Override
-    public String upsert(TableName table, List<String> keys, List<String> others) {
-        return "MERGE INTO " + quote(table) + " ("
-                + Stream.concat(keys.stream(), others.stream()).map(this::quote).collect(Collectors.joining(", "))
-                + ") KEY (" + keys.stream().map(this::quote).collect(Collectors.joining(", ")) + ") VALUES ("
-                + Stream.generate(() -> "?").limit(keys.size() + others.size()).collect(Collectors.joining(", ")) + ")";
+    public boolean isForeignKeyViolation(SQLException failure) {
+        return FOREIGN_KEY.contains(failure.getErrorCode());
     }
 
     /** Seen in 2.4.240 with plain JDBC, as soon as two connections add a column while others insert. */

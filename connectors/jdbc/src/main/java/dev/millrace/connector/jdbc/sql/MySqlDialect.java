@@ -1,30 +1,21 @@
 package dev.millrace.connector.jdbc.sql;
 
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.ValueException;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.OffsetTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.data.Decimal;
-import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /** The dialect of MySQL and MariaDB. */
 public final class MySqlDialect implements Dialect {
 
     private static final int NAME_LENGTH_MAX = 64;
-    private static final int DECIMAL_PRECISION = 38;
-
-    /** Keys end at 3072 bytes, and a character takes up to four. */
-    private static final int KEY_LENGTH = 255;
+    private static final SqlTypes TYPES = new MySqlTypes();
 
     /** Settings of the drivers of MariaDB and MySQL whose value is a class to load, or that let the server read files. */
     private static final Set<String> RUNNING_CODE = Set.of(
@@ -68,9 +59,12 @@ public final class MySqlDialect implements Dialect {
      * that is too large, a check constraint, a partition or a view that refuses the row.
      */
     private static final Set<Integer> OF_RECORD =
-            Set.of(1118, 1153, 1264, 1265, 1292, 1364, 1366, 1369, 1406, 1411, 1525, 1526, 3819, 4025);
+            Set.of(1118, 1153, 1242, 1264, 1265, 1292, 1364, 1366, 1369, 1406, 1411, 1416, 1525, 1526, 3819, 4025);
 
+    private static final Set<Integer> FOREIGN_KEY = Set.of(1216, 1217, 1451, 1452);
+    private static final Set<Integer> NULL = Set.of(1048, 1364);
     private static final int DUPLICATE_KEY = 1062;
+    private static final int SEVERAL_ROWS = 1242;
     private static final int ACCESS_DENIED = 1045;
     private static final int NO_DATABASE = 1049;
 
@@ -105,9 +99,9 @@ public final class MySqlDialect implements Dialect {
      */
     @Override
     public List<String> setUp(ZoneId zone) {
-        return List.of(
-                "SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4, sql_mode ="
-                        + " CONCAT(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
+        return List.of("SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4, sql_mode ="
+                + " CONCAT(REPLACE(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), 'EMPTY_STRING_IS_NULL', ''),"
+                + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
     }
 
     /** Only MariaDB 10.3 and later read the comment. MySQL has no such limit, and refuses an empty statement. */
@@ -140,71 +134,28 @@ public final class MySqlDialect implements Dialect {
                 : "has " + name.length() + " characters, and MySQL allows " + NAME_LENGTH_MAX;
     }
 
-    /** Unsigned numbers hold more than the JDBC type of their name. TIMESTAMP is a moment, DATETIME a local time. */
     @Override
-    public ColumnType existingType(int type, String name, int size, int scale, boolean nullable) {
-        return switch (name.toUpperCase(Locale.ROOT)) {
-            case "TINYINT UNSIGNED" ->
-                ColumnType.of(ColumnType.Kind.WHOLE_NUMBER, name, SchemaBuilder.int16(), nullable);
-            case "SMALLINT UNSIGNED", "MEDIUMINT", "MEDIUMINT UNSIGNED" ->
-                ColumnType.of(ColumnType.Kind.WHOLE_NUMBER, name, SchemaBuilder.int32(), nullable);
-            case "INT UNSIGNED", "INTEGER UNSIGNED" ->
-                ColumnType.of(ColumnType.Kind.WHOLE_NUMBER, name, SchemaBuilder.int64(), nullable);
-            case "BIGINT UNSIGNED" -> ColumnType.of(ColumnType.Kind.WHOLE_NUMBER, name, Decimal.builder(0), nullable);
-            case "TIMESTAMP" -> ColumnType.of(ColumnType.Kind.TIMESTAMP_WITH_ZONE, name, Timestamp.builder(), nullable);
-            case "JSON" -> ColumnType.any(ColumnType.Kind.JSON, name, nullable);
-            case "ENUM", "SET" -> ColumnType.any(ColumnType.Kind.ENUM, name, nullable);
-            case "YEAR" -> ColumnType.any(ColumnType.Kind.OTHER, name, nullable);
-            default -> Dialect.super.existingType(type, name, size, scale, nullable);
-        };
+    public SqlTypes types() {
+        return TYPES;
     }
 
-    /** MariaDB's JSON is a LONGTEXT. */
     @Override
-    public boolean holdsDocuments(ColumnType column) {
-        return Dialect.super.holdsDocuments(column) || column.name().equalsIgnoreCase("LONGTEXT");
+    public String columnsQuery() {
+        return """
+                SELECT COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE = 'YES', COLUMN_DEFAULT IS NOT NULL OR EXTRA LIKE '%auto_increment%',
+                  EXTRA LIKE '%VIRTUAL%' OR EXTRA LIKE '%STORED%' OR EXTRA LIKE '%PERSISTENT%', FALSE, COLUMN_KEY = 'PRI'
+                FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""";
     }
 
-    /** Sends moments as text: the drivers would convert them to a zone that depends on their settings. */
     @Override
-    public Object driverValue(ColumnType column, Object value) {
-        if (value instanceof OffsetDateTime time) {
-            return Moments.write(Moments.utc(time));
-        }
-        if (value instanceof OffsetTime time) {
-            return time.toLocalTime().toString();
-        }
-        if (value instanceof LocalDateTime time) {
-            return column.kind() == ColumnType.Kind.DATE ? time.toLocalDate().toString() : Moments.write(time);
-        }
-        return value instanceof LocalDate || value instanceof java.time.LocalTime ? value.toString() : value;
-    }
-
-    /** Keys have a collation in which no two texts are equal that differ in case or accents. */
-    @Override
-    public String columnType(Column column) {
-        return switch (ValueType.of(column.type())) {
-            case INT8 -> "TINYINT";
-            case INT16 -> "SMALLINT";
-            case INT32 -> "INT";
-            case INT64 -> "BIGINT";
-            case FLOAT32 -> "FLOAT";
-            case FLOAT64 -> "DOUBLE";
-            case BOOLEAN -> "BOOLEAN";
-            case STRING ->
-                column.key()
-                        ? "VARCHAR(" + KEY_LENGTH + ") CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
-                        : "LONGTEXT CHARACTER SET utf8mb4";
-            case BYTES -> column.key() ? "VARBINARY(" + KEY_LENGTH + ")" : "LONGBLOB";
-            case DECIMAL -> "DECIMAL(" + DECIMAL_PRECISION + ", " + column.scale() + ")";
-            case DATE -> "DATE";
-            case TIME -> "TIME(3)";
-            case TIME_MICROS -> "TIME(6)";
-            case TIMESTAMP -> "DATETIME(3)";
-            // The type TIMESTAMP ends in 2038.
-            case TIMESTAMP_MICROS, TIMESTAMP_WITH_ZONE -> "DATETIME(6)";
-            case JSON -> "JSON";
-        };
+    public String foreignKeysQuery() {
+        return """
+                SELECT CONCAT_WS(' ', k.TABLE_SCHEMA, k.TABLE_NAME, k.CONSTRAINT_NAME), k.TABLE_SCHEMA, k.TABLE_NAME, k.COLUMN_NAME,
+                  k.REFERENCED_TABLE_SCHEMA, k.REFERENCED_TABLE_NAME, k.REFERENCED_COLUMN_NAME,
+                  FALSE, r.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
+                FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS r
+                  ON r.CONSTRAINT_SCHEMA = k.CONSTRAINT_SCHEMA AND r.TABLE_NAME = k.TABLE_NAME AND r.CONSTRAINT_NAME = k.CONSTRAINT_NAME
+                WHERE k.REFERENCED_TABLE_NAME IS NOT NULL ORDER BY k.ORDINAL_POSITION""";
     }
 
     @Override
@@ -212,25 +163,66 @@ public final class MySqlDialect implements Dialect {
         return '`' + name.replace("`", "``") + '`';
     }
 
-    /** In parentheses, since text columns take no plain default. */
     @Override
-    public String literal(Object value) {
-        return "(" + Dialect.super.literal(value).replace("\\", "\\\\") + ")";
-    }
-
-    @Override
-    public String createTable(TableName table, List<Column> columns, ZoneId zone) {
+    public String createTable(TableName table, List<Column> columns, ZoneId zone) throws ValueException {
         // Other engines have no transactions.
         return Dialect.super.createTable(table, columns, zone) + " ENGINE=InnoDB";
     }
 
     @Override
-    public String upsert(TableName table, List<String> keys, List<String> others) {
-        List<String> changed = others.isEmpty() ? keys.subList(0, 1) : others;
-        return insert(table, Stream.concat(keys.stream(), others.stream()).toList()) + " ON DUPLICATE KEY UPDATE "
-                + changed.stream()
-                        .map(name -> quote(name) + " = VALUES(" + quote(name) + ")")
-                        .collect(Collectors.joining(", "));
+    public String definitionQuery(TableName table) {
+        return "SHOW CREATE TABLE " + quote(table);
+    }
+
+    /** MODIFY drops each part of a column's definition that it does not repeat. */
+    @Override
+    public String allowNull(TableName table, String column, String tableDefinition) {
+        List<String> names = List.of(quote(column) + " ", Dialect.super.quote(column) + " ", column + " ");
+        String definition = tableDefinition
+                .lines()
+                .map(String::strip)
+                .filter(line -> names.stream().anyMatch(line::startsWith))
+                .findFirst()
+                .orElseThrow();
+        return "ALTER TABLE " + quote(table) + " MODIFY "
+                + definition.replaceFirst(",$", "").replaceFirst(" NOT NULL", " NULL");
+    }
+
+    /**
+     * Most collations take keys for equal that differ in case, accents or blanks at the end. SQL has no expression that
+     * raises an error, so a subquery with two rows keeps one such row from replacing another.
+     */
+    @Override
+    public String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
+        List<String> changes = new ArrayList<>();
+        for (TableColumn key : keys) {
+            if (key.type().kind() == ColumnType.Kind.TEXT || key.type().kind() == ColumnType.Kind.PADDED_TEXT) {
+                String name = quote(key.name());
+                String sent = "VALUES(" + name + ")";
+                changes.add(name + " = IF(" + name + " = " + sent + " AND HEX(" + name + ") <> HEX(" + sent
+                        + "), (SELECT 'a' UNION ALL SELECT 'b'), " + name + ")");
+            }
+        }
+        for (TableColumn column : others.isEmpty() && changes.isEmpty() ? keys.subList(0, 1) : others) {
+            changes.add(quote(column.name()) + " = VALUES(" + quote(column.name()) + ")");
+        }
+        return insertRow(table, Stream.concat(keys.stream(), others.stream()).toList()) + " ON DUPLICATE KEY UPDATE "
+                + String.join(", ", changes);
+    }
+
+    @Override
+    public boolean upsertsWithoutKey() {
+        return true;
+    }
+
+    @Override
+    public boolean isForeignKeyViolation(SQLException failure) {
+        return FOREIGN_KEY.contains(failure.getErrorCode());
+    }
+
+    @Override
+    public boolean isNullViolation(SQLException failure) {
+        return NULL.contains(failure.getErrorCode());
     }
 
     @Override
@@ -265,6 +257,9 @@ public final class MySqlDialect implements Dialect {
         }
         return switch (failure.getErrorCode()) {
             case ACCESS_DENIED -> "wrong user name or password for " + shown(url);
+            case SEVERAL_ROWS ->
+                "the key differs from that of another row only in case, accents or blanks at the end, and would replace"
+                        + " that row; give its column the collation utf8mb4_nopad_bin (MySQL: utf8mb4_0900_bin)";
             case NO_DATABASE -> "there is no database at " + shown(url) + "; create it first";
             default ->
                 Printable.line(String.valueOf(failure.getMessage())

@@ -1,25 +1,24 @@
 package dev.millrace.connector.jdbc.sql;
 
+import dev.millrace.connector.values.Printable;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The dialect of PostgreSQL, and of databases that speak its protocol. */
 public final class PostgresDialect implements Dialect {
 
     /** PostgreSQL cuts longer names silently. */
-    private static final int NAME_BYTES_MAX = 63;
+    static final int NAME_BYTES_MAX = 63;
 
-    private static final int DECIMAL_PRECISION = 38;
+    private static final SqlTypes TYPES = new PostgresTypes();
 
     /** Less than the five seconds that a worker gives a task to stop. A task can't stop while it waits for a lock. */
     private static final String LOCK_TIMEOUT = "4s";
@@ -76,24 +75,26 @@ public final class PostgresDialect implements Dialect {
                         "ApplicationName", "millrace"));
     }
 
-    /** The driver sets the session's zone to the machine's. */
+    /** The driver sets the session's zone to the machine's. Poolers keep this setting for each of their clients. */
     @Override
     public List<String> setUp(ZoneId zone) {
         // A name such as UTC+2 has the other sign there.
         String name = zone.getRules().isFixedOffset()
                 ? "INTERVAL '" + OFFSET.format(zone.getRules().getOffset(Instant.EPOCH)) + "' HOUR TO MINUTE"
                 : "'" + zone.getId() + "'";
-        return List.of(
-                "SET TIME ZONE " + name,
-                "SELECT set_config('lock_timeout', '" + LOCK_TIMEOUT
-                        + "', false) WHERE current_setting('lock_timeout') = '0'");
+        return List.of("SET TIME ZONE " + name);
     }
 
-    /** A limit of the server, the role or the URL stays. */
+    /** Behind a pooler, a limit of the session would pass to other programs. A limit of server, role or URL stays. */
     @Override
-    public List<String> limitIdleTransactions(int timeoutMs) {
-        return List.of("SELECT set_config('idle_in_transaction_session_timeout', '" + timeoutMs + "', false)"
-                + " WHERE current_setting('idle_in_transaction_session_timeout', true) = '0'");
+    public String limitTransaction(int idleTimeoutMs) {
+        return "SELECT " + limit("lock_timeout", LOCK_TIMEOUT) + ", "
+                + limit("idle_in_transaction_session_timeout", String.valueOf(idleTimeoutMs));
+    }
+
+    private static String limit(String setting, String value) {
+        return "CASE current_setting('" + setting + "', true) WHEN '0' THEN set_config('" + setting + "', '" + value
+                + "', true) END";
     }
 
     @Override
@@ -114,119 +115,60 @@ public final class PostgresDialect implements Dialect {
                 : "has " + bytes + " bytes, and PostgreSQL would cut it to " + NAME_BYTES_MAX;
     }
 
-    /** All types that are not listed take text in the form that PostgreSQL reads: uuid, inet, interval, enums, domains. */
     @Override
-    public ColumnType existingType(int type, String name, int size, int scale, boolean nullable) {
-        if (name.startsWith("_")) {
-            return ColumnType.any(ColumnType.Kind.ARRAY, name.substring(1) + "[]", nullable);
-        }
-        return switch (name) {
-            case "json", "jsonb" -> ColumnType.any(ColumnType.Kind.JSON, name, nullable);
-            case "timestamptz" ->
-                ColumnType.of(
-                        ColumnType.Kind.TIMESTAMP_WITH_ZONE,
-                        name,
-                        org.apache.kafka.connect.data.Timestamp.builder(),
-                        nullable);
-            case "timetz" ->
-                ColumnType.of(
-                        ColumnType.Kind.TIME_WITH_ZONE, name, org.apache.kafka.connect.data.Time.builder(), nullable);
-            case "text", "citext", "name" ->
-                ColumnType.of(ColumnType.Kind.TEXT, name, SchemaBuilder.string(), nullable);
-            // Without a size, it holds any number of digits.
-            case "numeric" ->
-                size > 0 && size <= 1000
-                        ? ColumnType.of(type, name, size, scale, nullable)
-                        : ColumnType.any(ColumnType.Kind.OTHER, name, nullable);
-            case "int2",
-                    "int4",
-                    "int8",
-                    "smallserial",
-                    "serial",
-                    "bigserial",
-                    "float4",
-                    "float8",
-                    "bool",
-                    "varchar",
-                    "bpchar",
-                    "bytea",
-                    "date",
-                    "time",
-                    "timestamp" -> ColumnType.of(type, name, size, scale, nullable);
-            default -> ColumnType.any(ColumnType.Kind.OTHER, name, nullable);
-        };
+    public SqlTypes types() {
+        return TYPES;
     }
 
-    /** Writes an array as text, which PostgreSQL reads for every type of element. */
+    /** Replaces domains with their types, in arrays too. Servers before version 12 lack the columns read as JSON. */
     @Override
-    public Object array(List<?> elements) {
-        StringBuilder text = new StringBuilder("{");
-        for (Object element : elements) {
-            if (text.length() > 1) {
-                text.append(',');
-            }
-            if (element instanceof List<?> list) {
-                text.append(array(list));
-            } else if (element == null) {
-                text.append("NULL");
-            } else {
-                String value = element instanceof byte[] bytes
-                        ? "\\x" + HexFormat.of().formatHex(bytes)
-                        : element instanceof Map ? Json.write(element) : element.toString();
-                text.append('"')
-                        .append(value.replace("\\", "\\\\").replace("\"", "\\\""))
-                        .append('"');
-            }
-        }
-        return text.append('}').toString();
+    public String columnsQuery() {
+        return """
+                WITH RECURSIVE resolved (rel, num, typ, mod, suffix, depth) AS (
+                  SELECT a.attrelid, a.attnum, a.atttypid, a.atttypmod, CAST('' AS text), 0
+                  FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+                  WHERE n.nspname = ? AND c.relname = ? AND a.attnum > 0 AND NOT a.attisdropped
+                  UNION ALL
+                  SELECT r.rel, r.num, CASE t.typtype WHEN 'd' THEN t.typbasetype ELSE t.typelem END,
+                    CASE t.typtype WHEN 'd' THEN t.typtypmod ELSE r.mod END,
+                    CASE t.typtype WHEN 'd' THEN r.suffix ELSE '[]' END, r.depth + 1
+                  FROM resolved r JOIN pg_type t ON t.oid = r.typ
+                  WHERE t.typtype = 'd' OR t.typcategory = 'A' AND left(t.typname, 1) = '_')
+                SELECT DISTINCT ON (r.num) a.attname, format_type(r.typ, r.mod) || r.suffix,
+                  NOT (a.attnotnull OR t.typnotnull), a.atthasdef OR to_jsonb(a) ->> 'attidentity' <> '',
+                  to_jsonb(a) ->> 'attgenerated' <> '', to_jsonb(a) ->> 'attidentity' = 'a',
+                  EXISTS (SELECT 1 FROM pg_constraint k WHERE k.conrelid = r.rel AND k.contype = 'p' AND r.num = ANY (k.conkey))
+                FROM resolved r JOIN pg_attribute a ON a.attrelid = r.rel AND a.attnum = r.num JOIN pg_type t ON t.oid = a.atttypid
+                ORDER BY r.num, r.depth DESC""";
     }
 
-    /** PostgreSQL converts few types for a column, and its messages about values don't name the column. */
+    /** The key of a partition counts for its table too. A key to a partitioned table counts once. */
     @Override
-    public Object driverValue(ColumnType column, Object value) throws RowException {
-        Object converted =
-                switch (column.kind()) {
-                    case BOOLEAN -> value instanceof Number number ? (Object) (number.doubleValue() != 0) : value;
-                    case TEXT, ENUM, OTHER -> text(column, value);
-                    case BYTES -> value instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : value;
-                    default -> value;
-                };
-        Limits.check(column, converted);
-        return converted;
-    }
-
-    private static Object text(ColumnType column, Object value) throws RowException {
-        if (value instanceof byte[]) {
-            throw new RowException("is bytes, which a column of type " + column.name() + " can't hold");
-        }
-        return value instanceof java.time.LocalDateTime time ? Moments.write(time) : value.toString();
+    public String foreignKeysQuery() {
+        return """
+                SELECT concat(k.oid, ' ', c.oid), cn.nspname, c.relname, ca.attname, pn.nspname, p.relname, pa.attname,
+                  k.condeferrable, k.confdeltype IN ('a', 'r')
+                FROM pg_constraint k CROSS JOIN unnest(k.conkey, k.confkey) WITH ORDINALITY AS part (child, parent, n)
+                JOIN pg_class c ON c.oid IN (k.conrelid, CAST(pg_partition_root(k.conrelid) AS oid))
+                JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = part.child
+                JOIN pg_class p ON p.oid = k.confrelid
+                JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = part.parent
+                WHERE k.contype = 'f'
+                  AND NOT EXISTS (SELECT 1 FROM pg_constraint o WHERE o.oid = k.conparentid AND o.confrelid <> k.confrelid)
+                ORDER BY part.n""";
     }
 
     @Override
-    public String columnType(Column column) {
-        return switch (ValueType.of(column.type())) {
-            case INT8, INT16 -> "SMALLINT";
-            case INT32 -> "INTEGER";
-            case INT64 -> "BIGINT";
-            case FLOAT32 -> "REAL";
-            case FLOAT64 -> "DOUBLE PRECISION";
-            case BOOLEAN -> "BOOLEAN";
-            case STRING -> "TEXT";
-            case BYTES -> "BYTEA";
-            case DECIMAL -> "DECIMAL(" + DECIMAL_PRECISION + ", " + column.scale() + ")";
-            case DATE -> "DATE";
-            case TIME, TIME_MICROS -> "TIME";
-            case TIMESTAMP, TIMESTAMP_MICROS -> "TIMESTAMP";
-            case TIMESTAMP_WITH_ZONE -> "TIMESTAMP WITH TIME ZONE";
-            case JSON -> "JSONB";
-        };
+    public String deferChecks() {
+        return "SET CONSTRAINTS ALL DEFERRED";
     }
 
+    /** The server converts the parameter while it plans. */
     @Override
-    public String literal(Object value) {
-        return value instanceof byte[] bytes
-                ? "'\\x" + HexFormat.of().formatHex(bytes) + "'"
-                : Dialect.super.literal(value);
+    public String probe(TableName table, TableColumn column) {
+        return "EXPLAIN " + insertRow(table, List.of(column));
     }
 
     @Override
@@ -250,6 +192,11 @@ public final class PostgresDialect implements Dialect {
         return state(failure).equals("23505");
     }
 
+    @Override
+    public boolean isForeignKeyViolation(SQLException failure) {
+        return state(failure).equals("23503") || state(failure).equals("23001");
+    }
+
     private static String state(SQLException failure) {
         String state = failure.getSQLState();
         return state == null || state.length() < 2 ? "HY000" : state;
@@ -260,9 +207,7 @@ public final class PostgresDialect implements Dialect {
         return switch (state(failure)) {
             case "28P01", "28000" -> "wrong user name or password for " + shown(url);
             case "3D000" -> "there is no database at " + shown(url) + "; create it first";
-            case "42P10" ->
-                "the table has no primary key or unique constraint on just the columns of pk.fields, which an upsert"
-                        + " needs; add one, or set insert.mode=insert";
+            case "42P10" -> NO_UNIQUE_KEY;
             default -> Printable.line(message(failure));
         };
     }

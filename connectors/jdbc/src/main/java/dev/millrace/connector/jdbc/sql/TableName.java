@@ -1,7 +1,9 @@
 package dev.millrace.connector.jdbc.sql;
 
+import dev.millrace.connector.values.Printable;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The name of a table, with an optional schema and catalog before it. */
 public record TableName(List<String> parts) {
@@ -28,6 +30,11 @@ public record TableName(List<String> parts) {
             throw new IllegalArgumentException("'" + format + "' has more than catalog, schema and table");
         }
         return new TableName(parts);
+    }
+
+    /** Returns the name of an existing table; the schema is null in databases that have none. */
+    public static TableName in(@Nullable String schema, String table) {
+        return new TableName(schema == null ? List.of(table) : List.of(schema, table));
     }
 
     public String table() {

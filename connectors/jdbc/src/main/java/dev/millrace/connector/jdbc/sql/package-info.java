@@ -1,2 +1,2 @@
-/** Converts records to SQL statements and values, for each kind of database. */
+/** The statements, types and errors of each kind of database. */
 package dev.millrace.connector.jdbc.sql;

@@ -32,12 +32,12 @@ final class SqliteSourceDialect implements SourceDialect {
     private static final DateTimeFormatter SORTABLE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
-    /** The first of these words in the declared type decides. */
+    /** The first of these words in the declared type decides. The sink's DECIMAL BLOB is a decimal. */
     private static final List<Map.Entry<Pattern, ValueKind>> KINDS = List.of(
             Map.entry(Pattern.compile("JSON"), ValueKind.JSON),
             Map.entry(Pattern.compile("BOOL"), ValueKind.BOOLEAN),
             Map.entry(Pattern.compile("INT"), ValueKind.INT64),
-            Map.entry(Pattern.compile("BLOB|BINARY"), ValueKind.BYTES),
+            Map.entry(Pattern.compile("(?<!DECIMAL )BLOB|BINARY"), ValueKind.BYTES),
             Map.entry(Pattern.compile("REAL|FLOA|DOUB"), ValueKind.FLOAT64),
             Map.entry(Pattern.compile("TIMESTAMP|DATETIME"), ValueKind.TIMESTAMP),
             Map.entry(Pattern.compile("DATE"), ValueKind.DATE),

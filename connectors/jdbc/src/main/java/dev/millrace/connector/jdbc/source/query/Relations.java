@@ -69,11 +69,12 @@ public record Relations(Session session, Dialect dialect) {
             if (found == null) {
                 return List.of();
             }
-            found.columns().forEach((name, type) -> {
-                if (!type.schema().isOptional()) {
+            found.columns().forEach((name, column) -> {
+                ColumnType type = column.type();
+                if (!column.nullable()) {
                     required.add(name);
                 }
-                if (type.kind() == ColumnType.Kind.ENUM || type.name().equals("BIT")) {
+                if (type.kind() == ColumnType.Kind.ENUM || type.name().startsWith("BIT(")) {
                     enums.add(name);
                 }
             });

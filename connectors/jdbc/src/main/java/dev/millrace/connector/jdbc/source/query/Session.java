@@ -114,7 +114,7 @@ public final class Session {
             }
             dialect.isolate(connection, isolation);
             return dialect.needsTransaction(isolation)
-                    ? handle.inTransaction(transaction -> work.run(connection))
+                    ? database.inTransaction(handle, transaction -> work.run(connection))
                     : work.run(connection);
         });
     }

@@ -1,5 +1,6 @@
-package dev.millrace.connector.jdbc.sql;
+package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,7 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
         mapping = Map.copyOf(mapping);
     }
 
-    TableName of(String topic) {
+    public TableName of(String topic) {
         String mapped = mapping.get(topic);
         if (mapped != null) {
             return TableName.of(mapped, topic);

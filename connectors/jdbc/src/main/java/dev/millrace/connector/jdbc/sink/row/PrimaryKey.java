@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.sql;
+package dev.millrace.connector.jdbc.sink.row;
 
 import java.util.List;
 

@@ -1,0 +1,191 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a task's {@link Progress} and waiting rows in step with the offsets in the database. With {@code exactly.once} these
+ * decide where a partition continues, also when the database has lost commits.
+ */
+final class Partitions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
+
+    /** The change of the offsets by one transaction. */
+    final class Move {
+        private final List<SinkRecord> beforeMark = new ArrayList<>();
+        private final List<SinkRecord> afterMark = new ArrayList<>();
+        private final List<SinkRecord> ending = new ArrayList<>();
+        private final List<SinkRecord> beginning = new ArrayList<>();
+        private final Map<TopicPartition, Mark> marks;
+
+        private Move(List<SinkRecord> done, List<SinkRecord> later) {
+            for (SinkRecord record : done) {
+                (progress.isBeforeMark(record) ? ending : afterMark).add(record);
+            }
+            for (SinkRecord record : later) {
+                (progress.isBeforeMark(record) ? beforeMark : beginning).add(record);
+            }
+            beforeMark.addAll(ending);
+            afterMark.addAll(beginning);
+            marks = Progress.after(afterMark);
+        }
+
+        void store(Handle handle) throws SQLException {
+            if (offsets != null) {
+                marks.forEach((partition, to) -> offsets.move(handle, partition, progress.mark(partition), to));
+                offsets.beginWait(handle, beginning);
+                endWait(handle, ending);
+            }
+        }
+
+        void committed() {
+            progress.moved(marks, beforeMark);
+        }
+    }
+
+    private final @Nullable SinkOffsets offsets;
+    private final Progress progress;
+    private final WaitingRows waiting;
+
+    /** The marks of the connector's other tasks, as last read. */
+    private Map<TopicPartition, Stored> others = Map.of();
+
+    /** @param offsets null when the worker stores them */
+    Partitions(@Nullable SinkOffsets offsets, Progress progress, WaitingRows waiting) {
+        this.offsets = offsets;
+        this.progress = progress;
+        this.waiting = waiting;
+    }
+
+    /** Returns the offsets to read from, for the partitions that have one in the database. */
+    Map<TopicPartition, Long> open(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            waiting.drop(partition);
+            Long from = progress.open(partition, stored.getOrDefault(partition, Stored.NOTHING));
+            if (from != null) {
+                seeks.put(partition, from);
+            }
+        }
+        waiting.noteActivity();
+        return seeks;
+    }
+
+    void close(TopicPartition partition) {
+        progress.close(partition);
+        waiting.drop(partition);
+    }
+
+    List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
+        return progress.fresh(records, full);
+    }
+
+    /** Prepares to move the marks past records that are done, and past some that wait from here on. */
+    Move move(List<SinkRecord> done, List<SinkRecord> later) {
+        return offsets == null ? new Move(List.of(), List.of()) : new Move(done, later);
+    }
+
+    /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */
+    void endWait(Handle handle, List<SinkRecord> records) {
+        if (offsets != null && !records.isEmpty()) {
+            records.stream()
+                    .collect(Collectors.groupingBy(
+                            Progress::partition,
+                            Collectors.mapping(SinkRecord::originalKafkaOffset, Collectors.toList())))
+                    .forEach((partition, ended) -> offsets.endWait(handle, partition, ended));
+        }
+    }
+
+    /** Compares all partitions with the database, and reads those again of which it lacks records. */
+    void reload() {
+        if (offsets != null) {
+            waiting.whileUnchanged(() -> reload(new HashMap<>(offsets.read())));
+        }
+    }
+
+    private void reload(Map<TopicPartition, Stored> all) {
+        for (TopicPartition partition : progress.partitions()) {
+            Stored stored = all.getOrDefault(partition, Stored.NOTHING);
+            all.remove(partition);
+            if (progress.hasGoneBack(partition, stored)) {
+                LOG.warn(
+                        "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
+                                + " where the database stands; synchronous replication prevents that.",
+                        partition.topic(),
+                        partition.partition());
+            }
+            if (progress.reload(partition, stored, waiting.offsets(partition))) {
+                waiting.drop(partition);
+            }
+        }
+        if (!all.equals(others)) {
+            others = all;
+            waiting.noteActivity();
+        }
+    }
+
+    /** Returns the offsets that the worker is to read on from. Call it when a batch is done. */
+    Map<TopicPartition, Long> endBatch() {
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        if (offsets != null) {
+            progress.partitions().forEach(partition -> forgetVanished(offsets, partition));
+            for (TopicPartition partition : progress.recreated()) {
+                LOG.warn(
+                        "Topic {} was deleted and created again, so partition {} is written from its beginning, over the"
+                                + " rows of the old one; delete the rows that the new topic lacks.",
+                        partition.topic(),
+                        partition.partition());
+                offsets.alter(Collections.singletonMap(partition, null));
+                waiting.drop(partition);
+                progress.open(partition, Stored.NOTHING);
+                seeks.put(partition, 0L);
+            }
+        }
+        seeks.putAll(progress.takeSeeks(waiting.full()));
+        return seeks;
+    }
+
+    private void forgetVanished(SinkOffsets stored, TopicPartition partition) {
+        SortedSet<Long> vanished = progress.vanished(partition);
+        if (!vanished.isEmpty()) {
+            stored.forgetWaiting(partition, List.copyOf(vanished));
+            LOG.warn(
+                    "Topic {} partition {} has lost {} records that waited for a foreign key; unless compaction or a filter"
+                            + " has removed them, give the topic a longer retention.",
+                    partition.topic(),
+                    partition.partition(),
+                    vanished.size());
+            vanished.clear();
+        }
+    }
+
+    /** Returns the offsets that the worker may commit: none beyond a record that is not written. */
+    Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Map<TopicPartition, OffsetAndMetadata> written = new HashMap<>(delivered);
+        written.replaceAll((partition, offset) -> {
+            SortedSet<Long> held = waiting.offsets(partition);
+            long limit = Math.min(progress.firstDropped(partition), held.isEmpty() ? Long.MAX_VALUE : held.first());
+            return limit < offset.offset() ? new OffsetAndMetadata(limit) : offset;
+        });
+        return written;
+    }
+}

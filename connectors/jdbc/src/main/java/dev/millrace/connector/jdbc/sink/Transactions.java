@@ -1,0 +1,121 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.Printable;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the transactions that write rows, and tells the refusal of a row from a failure of the database. */
+final class Transactions {
+
+    /** The database has refused one of a transaction's rows. */
+    record Refusal(JdbiException cause, SQLException failure, boolean byForeignKey) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
+    private static final int CONFLICTS_MAX = 5;
+
+    private final Database database;
+    private final Dialect dialect;
+    private final RowStatements statements;
+    private @Nullable TableName failedTable;
+
+    Transactions(Database database, Dialect dialect, int batchSize) {
+        this.database = database;
+        this.dialect = dialect;
+        this.statements = new RowStatements(dialect, batchSize);
+    }
+
+    /**
+     * Writes rows in one transaction. Returns null when it is committed.
+     *
+     * @param offsets changes the stored offsets; first, so that a replaced task waits there and then learns of its replacement
+     * @param defers whether deferrable keys are checked at the end
+     * @throws JdbiException when the database has failed
+     */
+    @Nullable
+    Refusal write(HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers) {
+        String deferral = defers ? dialect.deferChecks() : null;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                database.transaction(handle -> {
+                    offsets.useHandle(handle);
+                    if (deferral != null) {
+                        handle.execute(deferral);
+                    }
+                    statements.execute(handle.getConnection(), rows);
+                });
+                return null;
+            } catch (JdbiException e) {
+                failedTable = statements.takeFailedTable();
+                SQLException failure = Database.cause(e);
+                if (failure != null && dialect.isConflict(failure) && attempt < CONFLICTS_MAX) {
+                    // At once, before the worker's long pause.
+                    LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
+                } else if (failure != null && !rows.isEmpty() && !database.isTransient(e) && isOfRecord(failure)) {
+                    return new Refusal(e, failure, dialect.isForeignKeyViolation(failure));
+                } else {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean isOfRecord(SQLException failure) {
+        return failure instanceof RowStatements.MissingRowException || dialect.isOfRecord(failure);
+    }
+
+    /** Returns "table NAME: " if the last transaction has failed in a table that the failure does not name; else "". */
+    String takeFailedTable(JdbiException failure) {
+        TableName table = failedTable;
+        failedTable = null;
+        return table == null || database.explain(failure).contains(Printable.line(table.table()))
+                ? ""
+                : "table " + table + ": ";
+    }
+
+    /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
+    String explain(Row row, Refusal refusal) {
+        if (refusal.failure() instanceof RowStatements.MissingRowException missing) {
+            return Printable.line(String.valueOf(missing.getMessage()));
+        }
+        String place = "table " + row.target().table() + ": ";
+        for (int i = 0; i < row.values().length && !refusal.byForeignKey(); i++) {
+            TableColumn column = row.target().columns().get(i);
+            if (refuses(row.target().table(), column, row.values()[i], refusal.failure())) {
+                place = "column '" + Printable.line(column.name()) + "' of " + place;
+                break;
+            }
+        }
+        return place + database.explain(refusal.cause());
+    }
+
+    private boolean refuses(TableName table, TableColumn column, @Nullable Object value, SQLException failure) {
+        String probe = dialect.probe(table, column);
+        if (probe == null || value == null || dialect.isDuplicateKey(failure) || dialect.isNullViolation(failure)) {
+            return false;
+        }
+        try {
+            database.run(handle -> {
+                try (PreparedStatement statement = handle.getConnection().prepareStatement(probe)) {
+                    statement.setObject(1, value);
+                    statement.execute();
+                }
+            });
+            return false;
+        } catch (JdbiException e) {
+            SQLException probed = Database.cause(e);
+            return probed != null && Objects.equals(probed.getSQLState(), failure.getSQLState());
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
+import dev.millrace.connector.jdbc.sql.SqlTypes;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Conversions;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.time.ZoneId;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of records for their columns. Refuses each value that the database would change silently, and leaves
+ * the checks that it does itself to the database.
+ */
+final class ColumnValues {
+
+    private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
+    private static final Pattern BITS = Pattern.compile("[01]+");
+    private static final Pattern POSITION = Pattern.compile("\\s*\\+?\\d+\\s*");
+
+    /** Unlike a JSON list, the text of a PostgreSQL array that does not begin at 1 starts with its bounds. */
+    private static final Pattern JSON_LIST = Pattern.compile("\\s*\\[(?!-?\\d+:)");
+
+    private final SqlTypes types;
+    private final TimeValues times;
+    private @Nullable Loss loss;
+
+    ColumnValues(SqlTypes types, ZoneId zone, ZoneId dateZone) {
+        this.types = types;
+        this.times = new TimeValues(zone, dateZone, types.otherTimeText(), noted -> loss = noted);
+    }
+
+    /**
+     * Returns the driver's value.
+     *
+     * @param schema null for a value without one
+     * @throws ValueException when the column can't hold it
+     */
+    @Nullable
+    Object fit(ColumnType column, @Nullable Schema schema, @Nullable Object value) throws ValueException {
+        loss = null;
+        return value == null ? null : driverValue(column, schema, value);
+    }
+
+    /** Returns how the last {@link #fit} has changed its value; null if that is exact. */
+    @Nullable
+    Loss loss() {
+        return loss;
+    }
+
+    private Object driverValue(ColumnType column, @Nullable Schema schema, Object given) throws ValueException {
+        if (ValueText.isNested(given)) {
+            return types.driverValue(column, nested(column, schema, given));
+        }
+        Object value =
+                Objects.requireNonNull(ConnectValues.toJava(keepsCarrier(column, schema) ? null : schema, given));
+        if (schema == null && column.isTemporal()) {
+            value = times.fit(column, value instanceof Number ? TimeValues.ofCount(column, value) : value);
+        } else if (!types.takes(column, value)) {
+            value = converted(column, schema, value);
+        }
+        return types.driverValue(column, value);
+    }
+
+    /** Returns whether the column gets the number, text or bytes of a logical type, because it has no use for their meaning. */
+    private static boolean keepsCarrier(ColumnType column, @Nullable Schema schema) {
+        LogicalType logical = LogicalType.of(schema);
+        if (schema == null || logical == null || column.isTemporal()) {
+            return false;
+        }
+        return switch (logical) {
+            case MICRO_DURATION, NANO_DURATION -> column.kind() != Kind.INTERVAL;
+            case BITS -> column.kind() != Kind.BITS;
+            default -> schema.type() == Schema.Type.STRING;
+        };
+    }
+
+    private Object nested(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
+        if (types.holdsDocuments(column)) {
+            return JSON.text(schema, value);
+        }
+        if (!(value instanceof Collection<?> list)) {
+            throw new ValueException("has fields of its own, which a column of type " + column.name()
+                    + " can't hold; use a JSON column, or the Flatten transform");
+        }
+        ColumnType element = column.element();
+        if (element == null) {
+            throw new ValueException("is a list, which a column of type " + column.name() + " can't hold");
+        }
+        return elements(element, schema, list);
+    }
+
+    private List<@Nullable Object> elements(ColumnType type, @Nullable Schema listSchema, Collection<?> list)
+            throws ValueException {
+        Schema schema = listSchema != null && listSchema.type() == Schema.Type.ARRAY ? listSchema.valueSchema() : null;
+        List<@Nullable Object> elements = new ArrayList<>(list.size());
+        for (Object element : list) {
+            // The arrays of PostgreSQL have any number of dimensions.
+            if (element instanceof Collection<?> inner && type.kind() != Kind.JSON && type.kind() != Kind.ARRAY) {
+                elements.add(elements(type, schema, inner));
+            } else {
+                elements.add(element == null ? null : driverValue(type, schema, element));
+            }
+        }
+        return elements;
+    }
+
+    private Object converted(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
+        return switch (column.kind()) {
+            case WHOLE_NUMBER -> whole(value);
+            case DECIMAL -> decimal(column, value, schema != null);
+            case FLOAT32 -> signed(Numbers.toFloat32(value));
+            case FLOAT64 -> signed(Numbers.toFloat64(value));
+            case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
+            case TEXT, PADDED_TEXT -> text(column, value);
+            case BYTES, PADDED_BYTES -> bytes(column, value);
+            case BITS -> bits(column, value);
+            case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
+            case INTERVAL -> Intervals.fit(column, value);
+            case ENUM -> member(column, text(value));
+            case JSON -> value instanceof String || value instanceof byte[] ? text(value) : JSON.text(null, value);
+            case ARRAY ->
+                value instanceof String text && JSON_LIST.matcher(text).lookingAt()
+                        ? nested(column, null, Conversions.toList(text))
+                        : value;
+            case OTHER -> value instanceof byte[] || value instanceof Boolean ? value : text(value);
+        };
+    }
+
+    private static Object whole(Object value) throws ValueException {
+        if (value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte) {
+            return value;
+        }
+        BigDecimal number = Numbers.toDecimal(value, 0);
+        return number.unscaledValue().bitLength() < Long.SIZE ? (Object) number.longValue() : number;
+    }
+
+    /** Rounds the values of float fields only: a binary fraction is seldom the intended number. */
+    private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
+        BigDecimal number = Numbers.toDecimal(value);
+        if (column.scale() == ColumnType.ANY_SCALE) {
+            if (column.size() > 0 && number.stripTrailingZeros().precision() > column.size()) {
+                throw new ValueException("has more than the " + column.size() + " digits that the column holds");
+            }
+            return number;
+        }
+        BigDecimal scaled = number.setScale(column.scale(), RoundingMode.HALF_UP);
+        if (scaled.compareTo(number) != 0) {
+            if (!typed || !(value instanceof Double || value instanceof Float)) {
+                throw new ValueException(
+                        "has more than the " + column.scale()
+                                + " digits after the decimal point that the column holds; round it before, or widen the column");
+            }
+            loss = Loss.ROUNDING;
+        }
+        if (column.size() > 0 && scaled.signum() != 0 && scaled.precision() > column.size()) {
+            throw new ValueException("has more than the " + (column.size() - column.scale())
+                    + " digits before the decimal point that the column holds");
+        }
+        return scaled;
+    }
+
+    private Number signed(Number number) {
+        if (Double.compare(number.doubleValue(), -0.0) == 0 && !types.keepsNegativeZero()) {
+            loss = Loss.NEGATIVE_ZERO;
+        }
+        return number;
+    }
+
+    /** Databases cut or drop blanks at the end silently. Each has its own text for a boolean. */
+    private Object text(ColumnType column, Object value) throws ValueException {
+        if (value instanceof Boolean) {
+            return value;
+        }
+        String text = text(value);
+        int size = column.size();
+        if (size > 0 && text.length() > size && text.codePointCount(0, text.length()) > size) {
+            throw new ValueException("is longer than the " + size + " characters that the column holds");
+        }
+        if (column.kind() == Kind.PADDED_TEXT && text.endsWith(" ") && text.codePointCount(0, text.length()) < size) {
+            throw new ValueException("ends in a blank, which a column of type " + column.name()
+                    + " can't tell from its padding; use VARCHAR");
+        }
+        return value instanceof byte[] ? value : text;
+    }
+
+    private String text(Object value) throws ValueException {
+        if (value instanceof String text) {
+            return text;
+        }
+        if (value instanceof byte[] bytes) {
+            try {
+                return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            } catch (CharacterCodingException e) {
+                throw new ValueException("is bytes that are no text in UTF-8");
+            }
+        }
+        if (value instanceof Temporal time) {
+            return times.text(time);
+        }
+        return value instanceof BigDecimal ? Conversions.toText(value) : value.toString();
+    }
+
+    private static byte[] bytes(ColumnType column, Object value) throws ValueException {
+        byte[] bytes = Conversions.toBytes(value);
+        if (column.kind() == Kind.PADDED_BYTES && bytes.length != column.size()) {
+            throw new ValueException("does not have the " + column.size() + " bytes of the column; use VARBINARY");
+        }
+        return bytes;
+    }
+
+    /** Takes the digits of bits, a number, or bytes with the highest first. Returns the digits. */
+    private static String bits(ColumnType column, Object value) throws ValueException {
+        BigInteger number;
+        if (value instanceof String text && BITS.matcher(text).matches()) {
+            number = new BigInteger(text, 2);
+        } else if (value instanceof Number || value instanceof Boolean) {
+            number = Numbers.toDecimal(value, 0).toBigInteger();
+        } else if (value instanceof String && column.size() == 1) {
+            number = Conversions.toBoolean(value) ? BigInteger.ONE : BigInteger.ZERO;
+        } else {
+            number = new BigInteger(1, Conversions.toBytes(value));
+        }
+        if (number.signum() < 0 || number.bitLength() > column.size()) {
+            throw new ValueException("does not fit the " + column.size() + " bits of the column");
+        }
+        String digits = number.toString(2);
+        return "0".repeat(column.size() - digits.length()) + digits;
+    }
+
+    private static String member(ColumnType column, String text) throws ValueException {
+        if (POSITION.matcher(text).matches() && !column.name().contains("'" + text + "'")) {
+            throw new ValueException("is none of the column's values, and the database would take it for a position");
+        }
+        return text;
+    }
+}

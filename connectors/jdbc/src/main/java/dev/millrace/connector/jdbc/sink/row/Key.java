@@ -1,0 +1,44 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The driver's values for the columns of a key. Numbers of different classes are equal by their values, as in SQL. */
+public final class Key {
+
+    private final List<Object> values;
+    private final List<Object> compared;
+
+    Key(List<Object> values) {
+        this.values = values;
+        this.compared = values.stream().map(Key::comparable).toList();
+    }
+
+    public List<Object> values() {
+        return values;
+    }
+
+    private static Object comparable(Object value) {
+        if (value instanceof byte[] bytes) {
+            return ByteBuffer.wrap(bytes);
+        }
+        if (value instanceof BigDecimal decimal) {
+            return decimal.stripTrailingZeros();
+        }
+        return value instanceof Number number && !(value instanceof Double || value instanceof Float)
+                ? BigDecimal.valueOf(number.longValue()).stripTrailingZeros()
+                : value;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Key key && compared.equals(key.compared);
+    }
+
+    @Override
+    public int hashCode() {
+        return compared.hashCode();
+    }
+}

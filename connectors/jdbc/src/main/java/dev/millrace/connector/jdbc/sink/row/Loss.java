@@ -1,0 +1,29 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+/** The changes of a value that get a warning instead of a refusal. */
+enum Loss {
+    ROUNDING(true, "is a binary fraction that the column rounds; widen the column, or send decimals"),
+    REPEATED_HOUR(
+            true,
+            "is in the hour that db.timezone repeats, where its local time equals that of an hour before;"
+                    + " use a column with time zone, or db.timezone=UTC"),
+    /** The two zeros are one key in every database. */
+    NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
+
+    private final boolean mergesKeys;
+    private final String description;
+
+    Loss(boolean mergesKeys, String description) {
+        this.mergesKeys = mergesKeys;
+        this.description = description;
+    }
+
+    boolean mergesKeys() {
+        return mergesKeys;
+    }
+
+    /** Returns cause and remedy, which go on from the column's name. */
+    String description() {
+        return description;
+    }
+}

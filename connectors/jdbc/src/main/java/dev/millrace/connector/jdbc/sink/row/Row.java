@@ -1,0 +1,66 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of a table by a record.
+ *
+ * @param values for the driver, one for each column of the target
+ * @param unavailable a column that the record has no value for, so that the row must exist; null for a whole row
+ */
+public record Row(
+        Action action,
+        Target target,
+        @Nullable Object[] values,
+        @Nullable String unavailable) {
+
+    public enum Action {
+        INSERT,
+        UPSERT,
+        UPDATE,
+        DELETE
+    }
+
+    /** Returns the values of some columns; null if there are no columns, or if one is missing or null. */
+    public @Nullable Key valuesOf(List<String> columns) {
+        List<Object> found = new ArrayList<>(columns.size());
+        for (String column : columns) {
+            int index = target.indexOf(column);
+            Object value = index < 0 ? null : values[index];
+            if (value == null) {
+                return null;
+            }
+            found.add(value);
+        }
+        return found.isEmpty() ? null : new Key(found);
+    }
+
+    /** Returns the values that identify the row; null when there are none. */
+    public @Nullable Key key() {
+        return valuesOf(target.identity());
+    }
+
+    public Row as(Action other) {
+        return new Row(other, target, values, null);
+    }
+
+    /** Returns this row with null in some of its columns. */
+    public Row withNulls(Collection<String> columns) {
+        @Nullable Object[] changed = values.clone();
+        columns.forEach(column -> changed[target.indexOf(column)] = null);
+        return new Row(action, target, changed, unavailable);
+    }
+
+    /** Returns an update that sets other columns of this row to null. */
+    public Row clearing(List<TableColumn> others) {
+        List<TableColumn> columns = new ArrayList<>(target.columns());
+        columns.addAll(others);
+        @Nullable Object[] cleared = new Object[columns.size()];
+        System.arraycopy(values, 0, cleared, 0, values.length);
+        return new Row(Action.UPDATE, new Target(target.definition(), columns, target.keys()), cleared, null);
+    }
+}

@@ -1,0 +1,200 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.sink.row.Shape.Input;
+import dev.millrace.connector.jdbc.sql.SqlTypes;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.UnavailableValue;
+import dev.millrace.connector.values.ValueException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Converts records to rows, and remembers the columns of each shape of record until {@link #forget}. */
+public final class RowMaker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RowMaker.class);
+
+    /** Limits the cache, since records without a schema can have any number of different fields. */
+    private static final int SHAPES_MAX = 1000;
+
+    /** Stands for the value of a column that is left out. */
+    private static final Object UNAVAILABLE = new Object();
+
+    /** Identifies records of the same shape: key and value by their schemas, or else by their fields or classes. */
+    private record ShapeKey(
+            String topic,
+            @Nullable Object key,
+            @Nullable Object value,
+            @Nullable String keyColumn) {}
+
+    /**
+     * A shape with its table.
+     *
+     * @param inputs one for each column of the target
+     */
+    private record Mapping(
+            Target target, List<Input> inputs, @Nullable Input keyInValue) {}
+
+    private final RowRules rules;
+    private final Tables tables;
+    private final Shapes shapes;
+    private final ColumnValues columnValues;
+    private final Map<ShapeKey, Mapping> mappings = new HashMap<>();
+    private final Set<String> warnings = new HashSet<>();
+
+    public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
+        this.rules = rules;
+        this.tables = tables;
+        this.shapes = new Shapes(rules, tables::find);
+        this.columnValues = new ColumnValues(types, rules.zone(), rules.dateZone());
+    }
+
+    /**
+     * Converts a record. Creates its table or adds columns, if the settings allow it.
+     *
+     * @throws RowException when it can't become a row of its table
+     */
+    public Row make(SinkRecord record) throws RowException {
+        Mapping mapping = mapping(record);
+        Target target = mapping.target();
+        @Nullable Object[] values = new Object[mapping.inputs().size()];
+        boolean whole = true;
+        for (int i = 0; i < values.length; i++) {
+            values[i] = value(record, mapping.inputs().get(i), target, i);
+            whole &= values[i] != UNAVAILABLE;
+        }
+        Input copy = mapping.keyInValue();
+        if (copy != null && !Objects.deepEquals(values[0], value(record, copy, target, 0))) {
+            throw new RowException(
+                    place(target, 0)
+                            + " has one value in the record's key and another in its value; name the key's column with pk.fields");
+        }
+        if (!whole) {
+            return partial(target, values);
+        }
+        return new Row(record.value() == null ? Row.Action.DELETE : rules.action(), target, values, null);
+    }
+
+    /** Forgets the known tables, which may have changed. */
+    public void forget() {
+        mappings.clear();
+        tables.forget();
+    }
+
+    private @Nullable Object value(SinkRecord record, Input input, Target target, int index) throws RowException {
+        boolean isKey = index < target.keys();
+        try {
+            Object given = input.source().value(record);
+            if (given == null && isKey) {
+                throw new ValueException("is part of the primary key and null");
+            }
+            if (UnavailableValue.is(given)) {
+                if (isKey || rules.action() == Row.Action.INSERT) {
+                    throw new ValueException(UnavailableValue.REASON);
+                }
+                return UNAVAILABLE;
+            }
+            Object value = columnValues.fit(target.columns().get(index).type(), input.schema(), given);
+            Loss loss = columnValues.loss();
+            if (loss != null && isKey && loss.mergesKeys()) {
+                throw new ValueException("is part of the primary key and " + loss.description());
+            }
+            if (loss != null && warnings.add(place(target, index) + loss)) {
+                LOG.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
+            }
+            return value;
+        } catch (ValueException e) {
+            throw new RowException(place(target, index) + " " + e.reason());
+        }
+    }
+
+    private static String place(Target target, int index) {
+        return "column '" + target.columns().get(index).name() + "' of table " + target.table();
+    }
+
+    /** Returns an update without the unavailable values. In place of an upsert, it must find its row. */
+    private Row partial(Target target, @Nullable Object[] values) {
+        List<TableColumn> columns = new ArrayList<>();
+        List<@Nullable Object> kept = new ArrayList<>();
+        String unavailable = null;
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == UNAVAILABLE) {
+                unavailable = target.columns().get(i).name();
+            } else {
+                columns.add(target.columns().get(i));
+                kept.add(values[i]);
+            }
+        }
+        return new Row(
+                Row.Action.UPDATE,
+                new Target(target.definition(), columns, target.keys()),
+                kept.toArray(),
+                rules.action() == Row.Action.UPSERT ? unavailable : null);
+    }
+
+    private Mapping mapping(SinkRecord record) throws RowException {
+        boolean usesKey = rules.primaryKey().mode() == PrimaryKey.Mode.RECORD_KEY;
+        ShapeKey key = new ShapeKey(
+                record.topic(),
+                usesKey ? form(record.keySchema(), record.key()) : null,
+                form(record.valueSchema(), record.value()),
+                shapes.infersKey(record) ? KeyColumn.of(record) : null);
+        Mapping mapping = mappings.get(key);
+        if (mapping == null) {
+            mapping = mapping(shapes.of(record), record.value() == null);
+            if (mappings.size() >= SHAPES_MAX) {
+                mappings.clear();
+            }
+            mappings.put(key, mapping);
+        }
+        return mapping;
+    }
+
+    private static @Nullable Object form(@Nullable Schema schema, @Nullable Object part) {
+        if (part instanceof Struct struct) {
+            return struct.schema();
+        }
+        if (part instanceof Map<?, ?> map) {
+            return new HashSet<>(map.keySet());
+        }
+        if (part == null) {
+            return null;
+        }
+        return schema == null ? part.getClass() : schema;
+    }
+
+    /** Leaves out the columns that the database computes. */
+    private Mapping mapping(Shape shape, boolean deletes) throws RowException {
+        Target all = tables.target(shape);
+        List<TableColumn> columns = new ArrayList<>();
+        List<Input> inputs = new ArrayList<>();
+        for (int i = 0; i < all.columns().size(); i++) {
+            if (i < all.keys() || !all.columns().get(i).computed()) {
+                columns.add(all.columns().get(i));
+                inputs.add(shape.inputs().get(i));
+            }
+        }
+        Target target = new Target(all.definition(), columns, all.keys());
+        if (rules.action() == Row.Action.UPDATE && !deletes && columns.size() == all.keys()) {
+            throw new ConnectException("table " + target.table()
+                    + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");
+        }
+        if (rules.action() == Row.Action.UPSERT && !deletes) {
+            tables.requireUniqueKey(target);
+        }
+        return new Mapping(target, inputs, shape.keyInValue());
+    }
+}

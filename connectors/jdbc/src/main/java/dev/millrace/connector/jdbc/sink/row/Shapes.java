@@ -1,0 +1,276 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.sink.row.Shape.Input;
+import dev.millrace.connector.jdbc.sink.row.Shape.Source;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.connector.values.TimeText;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import dev.millrace.connector.values.ValueType;
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.ConnectSchema;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which parts of a record go to which columns. Parts without a schema have the types of the settings or of the table. */
+final class Shapes {
+
+    private final RowRules rules;
+    private final RowRules.Fields fields;
+    private final Function<TableName, Catalog.@Nullable Table> existing;
+
+    Shapes(RowRules rules, Function<TableName, Catalog.@Nullable Table> existing) {
+        this.rules = rules;
+        this.fields = rules.fields();
+        this.existing = existing;
+    }
+
+    Shape of(SinkRecord record) throws RowException {
+        if (record.value() == null && !rules.deletes()) {
+            throw new RowException("the record has no value; with delete.enabled=true that deletes its row");
+        }
+        TableName table = rules.tables().of(record.topic());
+        Map<String, Input> value = record.value() == null ? Map.of() : value(record, table);
+        List<Input> inputs = new ArrayList<>(keys(record, table, value));
+        List<String> keys = inputs.stream().map(key -> key.column().name()).toList();
+        value.forEach((name, input) -> {
+            if (!keys.contains(name) && (fields.includes(name) || !hasFields(record.value()))) {
+                inputs.add(input);
+            }
+        });
+        if (inputs.isEmpty()) {
+            throw new RowException("no field is left to write; see fields.whitelist");
+        }
+        return new Shape(record.topic(), table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null);
+    }
+
+    /** Returns whether the key is a single value whose column the settings don't name. */
+    boolean infersKey(SinkRecord record) {
+        return rules.primaryKey().mode() == PrimaryKey.Mode.RECORD_KEY
+                && rules.primaryKey().fields().isEmpty()
+                && !hasFields(record.key());
+    }
+
+    private static boolean hasFields(@Nullable Object part) {
+        return ValueText.isNested(part) && !(part instanceof Collection);
+    }
+
+    private List<Input> keys(SinkRecord record, TableName table, Map<String, Input> value) throws RowException {
+        List<String> names = rules.primaryKey().fields();
+        return switch (rules.primaryKey().mode()) {
+            case NONE -> List.of();
+            case KAFKA ->
+                List.of(
+                        asKey(typed(names.get(0), Schema.STRING_SCHEMA, SinkRecord::originalTopic)),
+                        asKey(typed(names.get(1), Schema.INT32_SCHEMA, SinkRecord::originalKafkaPartition)),
+                        asKey(typed(names.get(2), Schema.INT64_SCHEMA, SinkRecord::originalKafkaOffset)));
+            case RECORD_KEY -> recordKey(record, table, value.keySet());
+            case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(table, value.keySet()) : names, "value");
+        };
+    }
+
+    /** Returns the fields for the table's primary key if the value has them, else all that it has. */
+    private List<String> keyFields(TableName wanted, Collection<String> names) {
+        Catalog.Table table = existing.apply(wanted);
+        List<String> primaryKey = table == null ? List.of() : table.primaryKey();
+        List<String> found = primaryKey.stream()
+                .flatMap(column -> Stream.ofNullable(Catalog.match(column, names)))
+                .toList();
+        return found.isEmpty() || found.size() < primaryKey.size() ? List.copyOf(names) : found;
+    }
+
+    private List<Input> recordKey(SinkRecord record, TableName table, Collection<String> valueFields)
+            throws RowException {
+        List<String> names = rules.primaryKey().fields();
+        Object key = record.key();
+        if (key == null) {
+            throw new RowException("the record has no key, which pk.mode=record_key needs");
+        }
+        if (key instanceof Struct struct && hasFields(key)) {
+            Map<String, Input> all = fieldsOf(struct.schema(), SinkRecord::key);
+            return chosen(all, names.isEmpty() ? List.copyOf(all.keySet()) : names, "key");
+        }
+        if (key instanceof Map<?, ?> map) {
+            List<Input> inputs = new ArrayList<>();
+            for (String name : names.isEmpty() ? namesOf(map) : names) {
+                inputs.add(asKey(untyped(name, table, map.get(name), entry(SinkRecord::key, name))));
+            }
+            if (inputs.isEmpty()) {
+                throw new RowException("the key has no fields");
+            }
+            return inputs;
+        }
+        if (names.size() > 1) {
+            throw new RowException("the key is a single value: pk.fields must name the one column for it");
+        }
+        String name = names.isEmpty() ? keyColumn(record, table, valueFields) : names.get(0);
+        return List.of(asKey(single(name, table, record.keySchema(), key, SinkRecord::key)));
+    }
+
+    /** Returns the column that the key's source has named; if the table has none such, that of its primary key. */
+    private String keyColumn(SinkRecord record, TableName wanted, Collection<String> valueFields) throws RowException {
+        String name = KeyColumn.of(record);
+        Catalog.Table table = existing.apply(wanted);
+        if (table != null
+                && table.primaryKey().size() == 1
+                && (name == null || Catalog.match(name, table.columns().keySet()) == null)) {
+            name = table.primaryKey().get(0);
+        }
+        if (name == null) {
+            throw new RowException("the key is a single value, and there is no table " + wanted
+                    + " with a primary key of one column: pk.fields must name the one column for it");
+        }
+        String field = Catalog.match(name, valueFields);
+        return field == null ? name : field;
+    }
+
+    private static List<Input> chosen(Map<String, Input> all, List<String> names, String part) throws RowException {
+        List<Input> keys = new ArrayList<>();
+        for (String name : names) {
+            Input input = all.get(name);
+            if (input == null) {
+                throw new RowException("the " + part + " has no field '" + name + "', which pk.fields names; it has "
+                        + String.join(", ", all.keySet()));
+            }
+            keys.add(asKey(input));
+        }
+        return keys;
+    }
+
+    private Map<String, Input> value(SinkRecord record, TableName table) throws RowException {
+        Object value = record.value();
+        if (value instanceof Struct struct && hasFields(value)) {
+            return fieldsOf(struct.schema(), SinkRecord::value);
+        }
+        if (value instanceof Map<?, ?> map) {
+            return entriesOf(map, table);
+        }
+        String name = fields.valueColumn();
+        if (name.isEmpty()) {
+            throw new RowException("the value is " + value.getClass().getSimpleName()
+                    + ", not a struct or map of fields; use another converter, or the HoistField transform");
+        }
+        return Map.of(name, single(name, table, record.valueSchema(), value, SinkRecord::value));
+    }
+
+    private Map<String, Input> fieldsOf(Schema schema, Function<SinkRecord, Object> part) {
+        Map<String, Input> inputs = new LinkedHashMap<>();
+        for (Field field : schema.fields()) {
+            Source source = fields.defaults()
+                    ? record -> ((Struct) part.apply(record)).get(field)
+                    : record -> ((Struct) part.apply(record)).getWithoutDefault(field.name());
+            inputs.put(field.name(), typed(field.name(), field.schema(), source));
+        }
+        return inputs;
+    }
+
+    private Map<String, Input> entriesOf(Map<?, ?> value, TableName wanted) throws RowException {
+        Map<String, Input> inputs = new LinkedHashMap<>();
+        for (Column column : fields.declared()) {
+            inputs.put(column.name(), declared(column.name(), column.type(), entry(SinkRecord::value, column.name())));
+        }
+        if (!inputs.isEmpty()) {
+            return inputs;
+        }
+        Catalog.Table table = existing.apply(wanted);
+        if (table == null) {
+            throw new RowException("the value has no schema and there is no table " + wanted
+                    + " to take one from; create the table, or name the types with schemaless.fields");
+        }
+        for (String name : namesOf(value)) {
+            if (Catalog.match(name, table.columns().keySet()) != null) {
+                inputs.put(name, ofTable(name, entry(SinkRecord::value, name)));
+            } else if (fields.includes(name)) {
+                throw new RowException("table " + wanted + " has no column for field '" + name
+                        + "'; add one, or leave the field out with fields.whitelist");
+            }
+        }
+        return inputs;
+    }
+
+    /** Sorts the names, so that all records give a key's fields in one order. */
+    private static List<String> namesOf(Map<?, ?> map) {
+        return map.keySet().stream().map(String::valueOf).sorted().toList();
+    }
+
+    private static Source entry(Function<SinkRecord, Object> part, String name) {
+        return record -> ((Map<?, ?>) part.apply(record)).get(name);
+    }
+
+    private Input single(String name, TableName table, @Nullable Schema schema, Object example, Source source)
+            throws RowException {
+        return schema == null ? untyped(name, table, example, source) : typed(name, schema, source);
+    }
+
+    private Input untyped(String name, TableName wanted, @Nullable Object example, Source source) throws RowException {
+        for (Column column : fields.declared()) {
+            if (column.name().equalsIgnoreCase(name)) {
+                return declared(name, column.type(), source);
+            }
+        }
+        Catalog.Table table = existing.apply(wanted);
+        if (table != null && Catalog.match(name, table.columns().keySet()) != null) {
+            return ofTable(name, source);
+        }
+        Schema.Type type =
+                example == null || example instanceof BigDecimal ? null : ConnectSchema.schemaType(example.getClass());
+        if (type == null || !type.isPrimitive()) {
+            throw new RowException("column '" + name + "': no type is known; name it with schemaless.fields");
+        }
+        return new Input(new Column(name, new SchemaBuilder(type).build(), false), null, source);
+    }
+
+    private static Input typed(String name, Schema schema, Source source) {
+        return new Input(new Column(name, schema, false), schema, source);
+    }
+
+    /** The column exists, so the type for a new one is of no account. */
+    private static Input ofTable(String name, Source source) {
+        return new Input(new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false), null, source);
+    }
+
+    /** Times become Java's, without a schema: Connect's have neither microseconds nor local timestamps. */
+    private static Input declared(String name, Schema schema, Source source) {
+        ValueType type = ValueType.of(schema);
+        if (type != ValueType.DATE && type != ValueType.TIME && type != ValueType.TIMESTAMP) {
+            return typed(name, schema, record -> ConnectValues.toConnect(schema, source.value(record)));
+        }
+        return new Input(new Column(name, schema, false), null, record -> {
+            Object value = source.value(record);
+            return value instanceof String text ? time(type, text) : ConnectValues.toJava(schema, value);
+        });
+    }
+
+    private static Temporal time(ValueType type, String text) throws ValueException {
+        return switch (type) {
+            case DATE -> Times.toDate(text, ZoneOffset.UTC);
+            case TIME -> Times.toTime(text, ZoneOffset.UTC);
+            default ->
+                TimeText.parse(text) instanceof LocalDateTime local ? local : Times.toInstant(text, ZoneOffset.UTC);
+        };
+    }
+
+    private static Input asKey(Input input) {
+        return new Input(
+                new Column(input.column().name(), input.column().type(), true), input.schema(), input.source());
+    }
+}

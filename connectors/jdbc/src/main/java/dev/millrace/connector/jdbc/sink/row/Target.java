@@ -1,0 +1,39 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.List;
+
+/**
+ * The columns that rows write. All rows of one shape share one instance.
+ *
+ * @param columns keys first
+ * @param keys the number of columns that the settings make the key
+ */
+public record Target(Catalog.Table definition, List<TableColumn> columns, int keys) {
+
+    public TableName table() {
+        return definition.name();
+    }
+
+    public List<String> names() {
+        return Dialect.names(columns);
+    }
+
+    /** Returns the columns that identify a row: the key of the settings, else that of the table. Empty without one. */
+    public List<String> identity() {
+        return keys > 0 ? Dialect.names(columns.subList(0, keys)) : definition.primaryKey();
+    }
+
+    /** Returns the position of a column, or -1. */
+    public int indexOf(String column) {
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).name().equals(column)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,166 @@
+package dev.millrace.connector.jdbc.sink.waiting;
+
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter.Outcome;
+import dev.millrace.connector.jdbc.sink.waiting.WriteOrder.Step;
+import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** One attempt to write the rows of a {@link WaitingRoom}, under its lock. Leaves each row that stays with its state. */
+final class Attempt {
+
+    private final WaitingRoom room;
+    private final ForeignKeys foreignKeys;
+    private final WaitingWriter writer;
+
+    /** Rows whose later changes must not overtake one that has failed. */
+    private final Set<WaitingRow.Identity> failed = new HashSet<>();
+
+    Attempt(WaitingRoom room, ForeignKeys foreignKeys, WaitingWriter writer) {
+        this.room = room;
+        this.foreignKeys = foreignKeys;
+        this.writer = writer;
+    }
+
+    void run() {
+        List<WaitingRow> rows = room.rows();
+        Set<Link> links = new LinkedHashSet<>();
+        rows.forEach(row -> links.addAll(foreignKeys.links(row.row())));
+        Set<Link> unmet = foreignKeys.unmet(links);
+        writeHalving(WriteOrder.of(rows, row -> foreignKeys.links(row.row()).stream()
+                .filter(unmet::contains)
+                .toList()));
+        dropSuperseded();
+        deleteTogether();
+    }
+
+    private void writeHalving(List<Step> planned) {
+        List<Step> steps = planned.stream()
+                .filter(step -> !failed.contains(step.waiting().identity))
+                .toList();
+        Outcome outcome = write(rows(steps), steps.stream().map(Step::waiting).toList());
+        if (outcome == Outcome.WRITTEN) {
+            return;
+        }
+        if (steps.size() > 1) {
+            writeHalving(steps.subList(0, steps.size() / 2));
+            writeHalving(steps.subList(steps.size() / 2, steps.size()));
+            return;
+        }
+        WaitingRow row = steps.get(0).waiting();
+        if (outcome == Outcome.BLOCKED) {
+            row.block(null);
+        } else {
+            row.state = WaitingRow.State.REFUSED;
+        }
+        if (row.identity != null) {
+            failed.add(row.identity);
+        }
+    }
+
+    /** Returns the rows, and then updates for those with nulls, unless a later change has replaced them. */
+    private static List<Row> rows(List<Step> steps) {
+        List<Row> rows = new ArrayList<>();
+        Set<WaitingRow.Identity> unfinished = new HashSet<>();
+        for (Step step : steps) {
+            rows.add(step.waiting().row().withNulls(step.nulls()));
+            if (!step.nulls().isEmpty()) {
+                unfinished.add(step.waiting().identity);
+            }
+        }
+        Map<WaitingRow.Identity, List<Row>> updates = new HashMap<>();
+        for (Step step : steps) {
+            if (unfinished.contains(step.waiting().identity)) {
+                List<Row> ofRow = updates.computeIfAbsent(step.waiting().identity, identity -> new ArrayList<>());
+                if (step.waiting().deletes()) {
+                    ofRow.clear();
+                } else {
+                    ofRow.add(step.waiting().row().as(Row.Action.UPDATE));
+                }
+            }
+        }
+        updates.values().forEach(rows::addAll);
+        return rows;
+    }
+
+    /** Drops a blocked change when a later one replaces the row. Its parent may have come and gone before it was read. */
+    private void dropSuperseded() {
+        Map<WaitingRow.Identity, List<WaitingRow>> changes = new HashMap<>();
+        List<WaitingRow> superseded = new ArrayList<>();
+        for (WaitingRow row : room.rows()) {
+            if (row.identity == null) {
+                continue;
+            }
+            List<WaitingRow> earlier = changes.get(row.identity);
+            if (earlier == null && row.state == WaitingRow.State.BLOCKED) {
+                changes.put(row.identity, new ArrayList<>(List.of(row)));
+            } else if (earlier != null) {
+                if (earlier.stream().allMatch(change -> replaces(row.row(), change.row()))) {
+                    superseded.addAll(earlier);
+                    earlier.clear();
+                }
+                earlier.add(row);
+            }
+        }
+        write(List.of(), superseded);
+    }
+
+    private static boolean replaces(Row later, Row earlier) {
+        return later.action() == Row.Action.DELETE
+                || (later.action() == Row.Action.UPSERT
+                        && later.target().columns().containsAll(earlier.target().columns()));
+    }
+
+    /** Deletes rows that block each other: their nullable keys are cleared first, and children go before parents. */
+    private void deleteTogether() {
+        List<WaitingRow> deletes = room.rows().stream()
+                .filter(row -> row.deletes() && row.state == WaitingRow.State.BLOCKED)
+                .collect(Collectors.toCollection(ArrayList::new));
+        Set<TableName> tables = deletes.stream().map(WaitingRow::table).collect(Collectors.toSet());
+        deletes.removeIf(row -> !tables.contains(row.awaitedTable()));
+        List<Row> rows = new ArrayList<>();
+        Set<ForeignKey> firm = new HashSet<>();
+        for (WaitingRow row : deletes) {
+            Set<TableColumn> cleared = new LinkedHashSet<>();
+            for (ForeignKey key : foreignKeys.of(row.table())) {
+                if (key.child().equals(row.table()) && tables.contains(key.parent())) {
+                    List<TableColumn> nullable = WriteOrder.nullable(row.row().target(), key);
+                    cleared.addAll(nullable);
+                    if (nullable.isEmpty() && !key.deferrable() && !key.parent().equals(key.child())) {
+                        firm.add(key);
+                    }
+                }
+            }
+            if (!cleared.isEmpty()) {
+                rows.add(row.row().clearing(List.copyOf(cleared)));
+            }
+        }
+        Map<TableName, Integer> depths = new HashMap<>();
+        for (int i = 0; i < tables.size(); i++) {
+            firm.forEach(key -> depths.merge(key.child(), depths.getOrDefault(key.parent(), 0) + 1, Math::max));
+        }
+        deletes.sort(Comparator.comparing(row -> depths.getOrDefault(row.table(), 0)));
+        Collections.reverse(deletes);
+        deletes.forEach(row -> rows.add(row.row()));
+        write(rows, deletes);
+    }
+
+    private Outcome write(List<Row> rows, List<WaitingRow> done) {
+        Outcome outcome = done.isEmpty() ? Outcome.WRITTEN : writer.write(rows, done);
+        if (outcome == Outcome.WRITTEN) {
+            done.forEach(row -> row.partition.remove(row));
+        }
+        return outcome;
+    }
+}

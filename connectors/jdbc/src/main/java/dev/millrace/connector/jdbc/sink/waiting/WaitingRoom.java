@@ -1,0 +1,62 @@
+package dev.millrace.connector.jdbc.sink.waiting;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The waiting rows of all tasks of a connector in this worker. Rows that refer to each other need one transaction, whichever
+ * tasks have read them. Its lock guards all of them, also while they are written.
+ */
+final class WaitingRoom {
+
+    private static final Map<Object, WaitingRoom> ROOMS = new HashMap<>();
+
+    final Map<TopicPartition, WaitingPartition> partitions = new LinkedHashMap<>();
+
+    /** When a task last got or wrote records. Any thread. */
+    volatile long activeMs;
+
+    private final Object connector;
+    private int tasks;
+
+    private WaitingRoom(Object connector) {
+        this.connector = connector;
+    }
+
+    static WaitingRoom join(Object connector) {
+        synchronized (ROOMS) {
+            WaitingRoom room = ROOMS.computeIfAbsent(connector, WaitingRoom::new);
+            room.tasks++;
+            return room;
+        }
+    }
+
+    void leave() {
+        synchronized (ROOMS) {
+            if (--tasks == 0) {
+                ROOMS.remove(connector);
+            }
+        }
+    }
+
+    /** Returns all rows in the order of their arrival. */
+    List<WaitingRow> rows() {
+        return partitions.values().stream()
+                .flatMap(partition -> partition.rows.values().stream())
+                .sorted(Comparator.comparingLong(row -> row.sinceMs))
+                .toList();
+    }
+
+    /**
+     * Returns whether a partition has more than its part of the memory. Each gets a part even when others have used up the
+     * limit, since it may bring the parents of their rows.
+     */
+    boolean exceeds(WaitingPartition partition, long bytesMax) {
+        long bytes = partitions.values().stream().mapToLong(each -> each.bytes).sum();
+        return bytes > bytesMax && partition.bytes > bytesMax / (2L * partitions.size());
+    }
+}

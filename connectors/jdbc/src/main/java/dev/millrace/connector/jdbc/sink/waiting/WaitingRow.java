@@ -1,0 +1,115 @@
+package dev.millrace.connector.jdbc.sink.waiting;
+
+import dev.millrace.connector.jdbc.sink.row.Key;
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.TableName;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** A record whose row is not written yet, and the result of the last attempt. Guarded by its {@link WaitingRoom}. */
+public final class WaitingRow {
+
+    /** Identifies a row of a table. The changes of one row keep their order. */
+    record Identity(TableName table, Key key) {
+
+        static @Nullable Identity of(Row row) {
+            Key key = row.key();
+            return key == null ? null : new Identity(row.target().table(), key);
+        }
+    }
+
+    enum State {
+        /** Untried, or behind an earlier change of its row. */
+        QUEUED,
+        /** A foreign key holds it back. */
+        BLOCKED,
+        /** The database has refused it for another reason. */
+        REFUSED
+    }
+
+    /** Estimates of the memory of a record in its forms: as consumed, as converted, and as a row. */
+    private static final int RECORD_BYTES = 1024;
+
+    private static final int FIELD_BYTES = 128;
+    private static final int CHARACTER_BYTES = 4;
+
+    final WaitingPartition partition;
+    final @Nullable Identity identity;
+    final long sinceMs;
+    final long bytes;
+    private final SinkRecord record;
+    private final Row row;
+    State state = State.QUEUED;
+
+    /** The key that blocks it; null if that is not known. */
+    @Nullable
+    ForeignKey blocker;
+
+    WaitingRow(WaitingPartition partition, SinkRecord record, Row row, long sinceMs) {
+        this.partition = partition;
+        this.record = record;
+        this.row = row;
+        this.identity = Identity.of(row);
+        this.sinceMs = sinceMs;
+        this.bytes = bytes(row);
+    }
+
+    public SinkRecord record() {
+        return record;
+    }
+
+    public Row row() {
+        return row;
+    }
+
+    TableName table() {
+        return row.target().table();
+    }
+
+    boolean deletes() {
+        return row.action() == Row.Action.DELETE;
+    }
+
+    void block(@Nullable ForeignKey key) {
+        state = State.BLOCKED;
+        blocker = key;
+    }
+
+    /** Returns the table whose records could let this row pass. */
+    TableName awaitedTable() {
+        if (blocker == null) {
+            return table();
+        }
+        return deletes() ? blocker.child() : blocker.parent();
+    }
+
+    /** Returns the reason why the row is blocked; null when only the database knows it. */
+    public @Nullable String explain() {
+        if (blocker == null) {
+            return null;
+        }
+        return deletes()
+                ? "rows of table " + blocker.child() + " still refer to this row of table " + table()
+                : "column '" + String.join("', '", blocker.childColumns()) + "' of table " + table()
+                        + " has a foreign key to a row that table " + blocker.parent() + " lacks";
+    }
+
+    private static long bytes(Row row) {
+        long bytes = RECORD_BYTES;
+        for (Object value : row.values()) {
+            bytes += FIELD_BYTES + CHARACTER_BYTES * length(value);
+        }
+        return bytes;
+    }
+
+    private static long length(@Nullable Object value) {
+        if (value instanceof Object[] array) {
+            return (long) array.length * FIELD_BYTES;
+        }
+        if (value instanceof byte[] bytes) {
+            return bytes.length;
+        }
+        return value instanceof String text ? text.length() : 0;
+    }
+}

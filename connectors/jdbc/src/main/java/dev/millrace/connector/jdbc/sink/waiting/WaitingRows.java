@@ -1,0 +1,237 @@
+package dev.millrace.connector.jdbc.sink.waiting;
+
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The waiting rows of a task. Later records of their partitions go on, except those that change the same rows. A task without
+ * waiting rows takes no lock. Task's thread only.
+ */
+public final class WaitingRows implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WaitingRows.class);
+
+    /** The pause between attempts while no records arrive; other programs may write the parents. */
+    private static final long QUIET_PAUSE_MS = 1_000;
+
+    /** The pause after an attempt, as a multiple of the time that it spent in vain. */
+    private static final int PAUSE_FACTOR = 4;
+
+    private final WaitingRoom room;
+    private final ForeignKeys foreignKeys;
+    private final Patience patience;
+    private final long bytesMax;
+    private final LongSupplier clockMs;
+    private final Map<TopicPartition, WaitingPartition> own = new HashMap<>();
+    private final Set<TableName> warned = new HashSet<>();
+    private long attemptMs;
+    private long pauseEndMs;
+
+    /**
+     * Joins the other tasks of a connector.
+     *
+     * @param connector equal for all of them
+     * @param bytesMax the memory for the rows of all of them
+     */
+    public WaitingRows(
+            Object connector, ForeignKeys foreignKeys, Patience patience, long bytesMax, LongSupplier clockMs) {
+        this.room = WaitingRoom.join(connector);
+        this.foreignKeys = foreignKeys;
+        this.patience = patience;
+        this.bytesMax = bytesMax;
+        this.clockMs = clockMs;
+        this.pauseEndMs = clockMs.getAsLong();
+        this.attemptMs = pauseEndMs;
+        noteActivity();
+    }
+
+    public boolean isEmpty() {
+        return own.isEmpty();
+    }
+
+    /** Notes that the connector gets or writes records, which may bring parents. */
+    public void noteActivity() {
+        room.activeMs = clockMs.getAsLong();
+    }
+
+    public void noteArrival(TopicPartition partition) {
+        WaitingPartition waiting = own.get(partition);
+        if (waiting != null) {
+            synchronized (room) {
+                waiting.arrivalMs = clockMs.getAsLong();
+            }
+        }
+    }
+
+    /** Returns whether an earlier change of the same row waits. */
+    public boolean hasChangeOf(TopicPartition partition, Row row) {
+        WaitingPartition waiting = own.get(partition);
+        if (waiting == null) {
+            return false;
+        }
+        synchronized (room) {
+            return waiting.hasChangeOf(WaitingRow.Identity.of(row));
+        }
+    }
+
+    public void add(TopicPartition partition, SinkRecord record, Row row) {
+        synchronized (room) {
+            WaitingPartition waiting = own.computeIfAbsent(partition, absent -> new WaitingPartition());
+            // The rows of a task that was replaced make way.
+            room.partitions.put(partition, waiting);
+            waiting.arrivalMs = clockMs.getAsLong();
+            waiting.add(new WaitingRow(waiting, record, row, waiting.arrivalMs));
+        }
+    }
+
+    /** Forgets the rows of a partition that is closed or read again. */
+    public void drop(TopicPartition partition) {
+        WaitingPartition waiting = own.remove(partition);
+        if (waiting != null) {
+            synchronized (room) {
+                room.partitions.remove(partition, waiting);
+            }
+        }
+    }
+
+    public SortedSet<Long> offsets(TopicPartition partition) {
+        WaitingPartition waiting = own.get(partition);
+        if (waiting == null) {
+            return new TreeSet<>();
+        }
+        synchronized (room) {
+            return new TreeSet<>(waiting.rows.navigableKeySet());
+        }
+    }
+
+    /** Runs work while no task writes this task's rows. */
+    public void whileUnchanged(Runnable work) {
+        if (own.isEmpty()) {
+            work.run();
+            return;
+        }
+        synchronized (room) {
+            work.run();
+        }
+    }
+
+    /** Returns the partitions that have no memory for more rows. One stays so until it is down to half of its part. */
+    public Set<TopicPartition> full() {
+        if (own.isEmpty()) {
+            return Set.of();
+        }
+        Set<TopicPartition> full = new HashSet<>();
+        synchronized (room) {
+            own.forEach((partition, waiting) -> {
+                waiting.full = room.exceeds(waiting, waiting.full ? bytesMax / 2 : bytesMax);
+                if (waiting.full) {
+                    full.add(partition);
+                }
+            });
+        }
+        return full;
+    }
+
+    /** Writes the rows that can be written by now, and sets those aside that have waited long enough, if an attempt is due. */
+    public void retry(WaitingWriter writer) {
+        long nowMs = clockMs.getAsLong();
+        if (own.isEmpty() || nowMs < pauseEndMs || (room.activeMs < attemptMs && nowMs - attemptMs < QUIET_PAUSE_MS)) {
+            return;
+        }
+        synchronized (room) {
+            long startMs = clockMs.getAsLong();
+            attemptMs = startMs;
+            int before = room.rows().size();
+            new Attempt(room, foreignKeys, writer).run();
+            List<WaitingRow> left = room.rows();
+            long endMs = clockMs.getAsLong();
+            pauseEndMs = endMs + PAUSE_FACTOR * (endMs - startMs) * left.size() / Math.max(1, before);
+            if (left.size() < before) {
+                noteActivity();
+            }
+            finish(left, writer, startMs);
+            List.copyOf(own.keySet()).stream()
+                    .filter(partition -> offsets(partition).isEmpty())
+                    .forEach(this::drop);
+        }
+        if (own.isEmpty()) {
+            foreignKeys.forget();
+        }
+    }
+
+    /** An overdue row that waits for other overdue rows comes later: their partitions may hold its parent behind them. */
+    private void finish(List<WaitingRow> rows, WaitingWriter writer, long nowMs) {
+        Set<WaitingRow> overdue =
+                rows.stream().filter(row -> isOverdue(row, nowMs)).collect(Collectors.toSet());
+        Set<TableName> tables = overdue.stream().map(WaitingRow::table).collect(Collectors.toSet());
+        Set<WaitingRow> first = overdue.stream()
+                .filter(row -> row.awaitedTable().equals(row.table()) || !tables.contains(row.awaitedTable()))
+                .collect(Collectors.toSet());
+        Set<WaitingRow> due = first.isEmpty() ? overdue : first;
+        Set<WaitingPartition> partitions = Set.copyOf(own.values());
+        for (WaitingRow row : rows) {
+            if (!partitions.contains(row.partition)) {
+                continue;
+            }
+            if (row.state == WaitingRow.State.REFUSED || due.contains(row)) {
+                row.state = WaitingRow.State.QUEUED;
+                if (writer.finish(row, due.contains(row))) {
+                    row.partition.remove(row);
+                }
+                if (row.partition.full) {
+                    noteActivity();
+                }
+            } else if (row.state == WaitingRow.State.BLOCKED
+                    && patience.isLong(nowMs - row.sinceMs)
+                    && warned.add(row.table())) {
+                LOG.warn(
+                        "Rows of table {} have long been waiting for records of table {}; check that the sink gets those.",
+                        row.table(),
+                        row.awaitedTable());
+            }
+        }
+    }
+
+    private boolean isOverdue(WaitingRow row, long nowMs) {
+        return row.state == WaitingRow.State.BLOCKED
+                && patience.isOver(
+                        row.awaitedTable(),
+                        new Patience.Activity(row.sinceMs, row.partition.arrivalMs, room.activeMs),
+                        nowMs);
+    }
+
+    /** Makes the rows again after their tables have changed. */
+    public void remake(WaitingWriter writer) {
+        foreignKeys.forget();
+        whileUnchanged(() -> {
+            for (WaitingPartition partition : own.values()) {
+                for (WaitingRow old : List.copyOf(partition.rows.values())) {
+                    Row row = writer.remake(old);
+                    partition.remove(old);
+                    if (row != null) {
+                        partition.add(new WaitingRow(partition, old.record(), row, old.sinceMs));
+                    }
+                }
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(own.keySet()).forEach(this::drop);
+        room.leave();
+    }
+}

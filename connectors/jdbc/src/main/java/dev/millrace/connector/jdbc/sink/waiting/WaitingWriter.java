@@ -1,0 +1,30 @@
+package dev.millrace.connector.jdbc.sink.waiting;
+
+import dev.millrace.connector.jdbc.sink.row.Row;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The transactions for waiting rows, in which deferrable keys are checked at the end. */
+public interface WaitingWriter {
+
+    enum Outcome {
+        WRITTEN,
+        /** By a foreign key. */
+        BLOCKED,
+        REFUSED
+    }
+
+    /** Writes rows in one transaction, which also ends the wait of some records. */
+    Outcome write(List<Row> rows, List<WaitingRow> done);
+
+    /**
+     * Writes a row of this task, or sets its record aside. Returns false if a foreign key blocks it and it may wait on.
+     *
+     * @param overdue whether it has waited long enough
+     */
+    boolean finish(WaitingRow row, boolean overdue);
+
+    /** Returns the row of a waiting record for the tables as they are; null if the record was set aside. */
+    @Nullable
+    Row remake(WaitingRow row);
+}

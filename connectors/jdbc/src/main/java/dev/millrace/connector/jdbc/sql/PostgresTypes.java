@@ -1,0 +1,177 @@
+package dev.millrace.connector.jdbc.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.SignStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** The types of PostgreSQL. Text is sent without a type, and the server reads it as a value of the column's type. */
+final class PostgresTypes implements SqlTypes {
+
+    private static final int MICROS = 6;
+    private static final int PRECISION_MAX = 1000;
+    private static final String ARRAY = "[]";
+
+    /** Types that cut longer text silently. */
+    private static final Map<String, Integer> BYTES_MAX = Map.of("name", PostgresDialect.NAME_BYTES_MAX, "\"char\"", 1);
+
+    private static final Pattern FRACTION_OF_A_CENT = Pattern.compile("^[^,]*\\.\\d\\d0*[1-9]\\d*$|\\dE-");
+
+    /** The driver would send the dates before PostgreSQL's first one as -infinity. */
+    private static final DateTimeFormatter DATED = new DateTimeFormatterBuilder()
+            .appendValue(ChronoField.YEAR_OF_ERA, 4, 10, SignStyle.NORMAL)
+            .appendPattern("-MM-dd[ HH:mm:ss")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+            .appendPattern("][x]")
+            .appendText(ChronoField.ERA, Map.of(0L, " BC", 1L, ""))
+            .toFormatter(Locale.ROOT);
+
+    @Override
+    public ColumnType existing(String declaration) {
+        if (declaration.endsWith(ARRAY)) {
+            return ColumnType.arrayOf(
+                    existing(declaration.substring(0, declaration.length() - ARRAY.length())), declaration);
+        }
+        DeclaredType type = DeclaredType.of(declaration);
+        if (type.isInterval()) {
+            return type.interval(type.number(0, MICROS));
+        }
+        return switch (type.words()) {
+            case "NUMERIC" -> type.numbers().isEmpty() ? type.as(Kind.DECIMAL) : type.decimal();
+            case "TEXT" -> type.as(Kind.TEXT);
+            case "BYTEA" -> type.as(Kind.BYTES);
+            case "BIT" -> type.withLength(Kind.BITS, 1);
+            case "TIME WITHOUT TIME ZONE" -> type.withFraction(Kind.TIME, MICROS);
+            case "TIME WITH TIME ZONE" -> type.withFraction(Kind.TIME_WITH_ZONE, MICROS);
+            case "JSONB" -> type.as(Kind.JSON);
+            default -> type.standard();
+        };
+    }
+
+    @Override
+    public String declaration(Column column, List<Column> keys) {
+        return switch (column.valueType()) {
+            case INT8, INT16 -> "SMALLINT";
+            case INT32 -> "INTEGER";
+            case INT64 -> "BIGINT";
+            case FLOAT32 -> "REAL";
+            case FLOAT64 -> "DOUBLE PRECISION";
+            case BOOLEAN -> "BOOLEAN";
+            case STRING, UUID, INTERVAL -> "TEXT";
+            case BYTES -> "BYTEA";
+            case DECIMAL ->
+                column.hasAnyScale() || column.precision() > PRECISION_MAX
+                        ? "NUMERIC"
+                        : "DECIMAL(" + column.precision() + ", " + column.scale() + ")";
+            case DATE -> "DATE";
+            case TIME -> "TIME";
+            case TIME_WITH_ZONE -> "TIME WITH TIME ZONE";
+            case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
+            case DURATION -> LogicalType.of(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : "BIGINT";
+            case JSON, ARRAY, MAP, STRUCT -> "JSONB";
+        };
+    }
+
+    /** Decimals may be NaN or infinite, and the text of bits has several forms. */
+    @Override
+    public boolean takes(ColumnType column, Object value) {
+        return switch (column.kind()) {
+            case DECIMAL -> Numbers.notFinite(value) != null;
+            case BITS -> value instanceof String;
+            default -> false;
+        };
+    }
+
+    @Override
+    public boolean keepsNegativeZero() {
+        return true;
+    }
+
+    @Override
+    public Object driverValue(ColumnType column, Object value) throws ValueException {
+        if (value instanceof String text) {
+            return checked(column, text);
+        }
+        if (value instanceof List<?> list) {
+            return array(list, Objects.requireNonNull(column.element()).name().equals("box") ? ';' : ',');
+        }
+        if (value instanceof OffsetDateTime time) {
+            return DATED.format(time.withOffsetSameInstant(ZoneOffset.UTC));
+        }
+        if (value instanceof LocalDate || value instanceof LocalDateTime) {
+            return DATED.format((Temporal) value);
+        }
+        if (value instanceof byte[] && column.kind() != Kind.BYTES) {
+            throw new ValueException("is bytes, which a column of type " + column.name() + " can't hold");
+        }
+        boolean isText = value instanceof Temporal
+                || value instanceof Duration
+                || (value instanceof Boolean && column.kind() != Kind.BOOLEAN)
+                || (column.kind() == Kind.DECIMAL && Numbers.notFinite(value) != null);
+        return isText ? value.toString() : value;
+    }
+
+    private static String checked(ColumnType column, String text) throws ValueException {
+        if (text.indexOf('\0') >= 0) {
+            throw new ValueException("has a NUL character, which PostgreSQL can't store; remove it, or use BYTEA");
+        }
+        if (column.kind() == Kind.OTHER) {
+            Integer bytesMax = BYTES_MAX.get(column.name());
+            if (bytesMax != null && text.getBytes(UTF_8).length > bytesMax) {
+                throw new ValueException("is longer than the " + bytesMax + " bytes that the column holds");
+            }
+            if (column.name().equals("money")
+                    && FRACTION_OF_A_CENT.matcher(text).find()) {
+                throw new ValueException("has more than the 2 digits after the decimal point that the column holds");
+            }
+        }
+        return SqlText.requireUnicode(text);
+    }
+
+    private static String array(List<?> elements, char separator) {
+        StringBuilder text = new StringBuilder("{");
+        for (Object element : elements) {
+            if (text.length() > 1) {
+                text.append(separator);
+            }
+            if (element instanceof List<?> list) {
+                text.append(array(list, separator));
+            } else if (element == null) {
+                text.append("NULL");
+            } else {
+                String value = element instanceof byte[] bytes ? hex(bytes) : element.toString();
+                text.append('"')
+                        .append(value.replace("\\", "\\\\").replace("\"", "\\\""))
+                        .append('"');
+            }
+        }
+        return text.append('}').toString();
+    }
+
+    @Override
+    public String literal(Object value) {
+        return SqlTypes.super.literal(value instanceof byte[] bytes ? hex(bytes) : value);
+    }
+
+    private static String hex(byte[] bytes) {
+        return "\\x" + HexFormat.of().formatHex(bytes);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connector.jdbc.sink.Sink;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Topics, and a worker that delivers them to sink tasks under a clock of its own. Like Kafka's worker, it delivers a failed
+ * batch again even when the task has asked for another offset.
+ */
+final class Feed implements AutoCloseable {
+
+    private static final int ROUNDS_MAX = 2_000;
+    private static final int RETRIES_MAX = 20;
+
+    final Worker worker;
+    long waitingBytesMax = Long.MAX_VALUE;
+    private final Map<TopicPartition, List<SinkRecord>> logs = new LinkedHashMap<>();
+    private final Map<TopicPartition, JdbcSinkTask> owners = new HashMap<>();
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+    private final Map<TopicPartition, Long> committed = new HashMap<>();
+    private final List<JdbcSinkTask> tasks = new ArrayList<>();
+    private long nowMs;
+
+    Feed(Worker worker) {
+        this.worker = worker;
+    }
+
+    /**
+     * Adds a record whose key is its first field.
+     *
+     * @param topic with its partition after a colon, unless that is 0
+     * @param fields name and value of each: text, a number or null
+     */
+    Feed add(String topic, Object... fields) {
+        SchemaBuilder schema = SchemaBuilder.struct();
+        for (int i = 0; i < fields.length; i += 2) {
+            schema.field((String) fields[i], schemaOf(fields[i + 1]));
+        }
+        Struct value = new Struct(schema.build());
+        for (int i = 0; i < fields.length; i += 2) {
+            value.put((String) fields[i], fields[i + 1]);
+        }
+        return append(topic, fields[1], value);
+    }
+
+    Feed delete(String topic, Object key) {
+        return append(topic, key, null);
+    }
+
+    private Feed append(String topic, Object key, Struct value) {
+        TopicPartition partition = partition(topic);
+        List<SinkRecord> log = logs.computeIfAbsent(partition, absent -> new ArrayList<>());
+        log.add(new SinkRecord(
+                partition.topic(),
+                partition.partition(),
+                schemaOf(key),
+                key,
+                value == null ? null : value.schema(),
+                value,
+                log.size(),
+                1_000L + log.size(),
+                TimestampType.CREATE_TIME));
+        return this;
+    }
+
+    private static Schema schemaOf(Object value) {
+        return value instanceof String ? Schema.OPTIONAL_STRING_SCHEMA : Schema.OPTIONAL_INT32_SCHEMA;
+    }
+
+    private static TopicPartition partition(String topic) {
+        String[] parts = topic.split(":", 2);
+        return new TopicPartition(parts[0], parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
+    }
+
+    /** Starts tasks at the committed offsets, with the partitions in turn. Running tasks end without a commit. */
+    Feed start(int count, Map<String, String> settings) {
+        close();
+        for (int i = 0; i < count; i++) {
+            JdbcSinkTask task = new JdbcSinkTask(new Sink.Host(() -> nowMs, waitingBytesMax));
+            task.initialize(worker);
+            task.start(settings);
+            tasks.add(task);
+        }
+        int next = 0;
+        for (TopicPartition partition : logs.keySet()) {
+            JdbcSinkTask task = tasks.get(next++ % count);
+            owners.put(partition, task);
+            positions.put(partition, committed.getOrDefault(partition, 0L));
+            task.open(List.of(partition));
+        }
+        seek();
+        return this;
+    }
+
+    /** Delivers the next records of a topic. */
+    Feed poll(String topic, int max) {
+        return poll(partition(topic), max);
+    }
+
+    private Feed poll(TopicPartition partition, int max) {
+        List<SinkRecord> log = logs.get(partition);
+        int from = positions.get(partition).intValue();
+        int to = Math.min(log.size(), from + max);
+        positions.put(partition, (long) to);
+        put(owners.get(partition), List.copyOf(log.subList(from, to)));
+        return this;
+    }
+
+    /** Lets time pass without records. */
+    Feed idle(long ms) {
+        nowMs += ms;
+        tasks.forEach(task -> put(task, List.of()));
+        return this;
+    }
+
+    /** Delivers all topics in turn until all of their offsets are committed. */
+    Feed drain() {
+        return runUntil(() -> logs.keySet().stream()
+                .allMatch(partition -> committed.getOrDefault(partition, 0L)
+                        == logs.get(partition).size()));
+    }
+
+    Feed runUntil(BooleanSupplier done) {
+        for (int round = 0; !done.getAsBoolean(); round++) {
+            assertThat(round).as("rounds, at the offsets %s", committed).isLessThan(ROUNDS_MAX);
+            nowMs += 1_000;
+            logs.keySet().forEach(partition -> poll(partition, 100));
+        }
+        return this;
+    }
+
+    long committed(String topic) {
+        return committed.getOrDefault(partition(topic), 0L);
+    }
+
+    private void put(JdbcSinkTask task, List<SinkRecord> records) {
+        for (int retries = 0; ; retries++) {
+            try {
+                task.put(records);
+                break;
+            } catch (RetriableException e) {
+                assertThat(retries).as("retries after %s", e).isLessThan(RETRIES_MAX);
+            }
+        }
+        Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
+        owners.forEach((partition, owner) -> {
+            if (owner.equals(task)) {
+                delivered.put(partition, new OffsetAndMetadata(positions.get(partition)));
+            }
+        });
+        task.preCommit(delivered).forEach((partition, offset) -> committed.put(partition, offset.offset()));
+        seek();
+    }
+
+    private void seek() {
+        positions.putAll(worker.rewinds);
+        worker.rewinds.clear();
+    }
+
+    @Override
+    public void close() {
+        tasks.forEach(JdbcSinkTask::stop);
+        tasks.clear();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.millrace.connector.jdbc;
+
+import static dev.millrace.connector.jdbc.TestSink.record;
+import static org.apache.kafka.connect.data.Schema.INT32_SCHEMA;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The sink shares the one connection of a transaction pool with another program. */
+@Tag("long")
+class PgBouncerTest {
+
+    private static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
+    private static final String LIMITS =
+            "current_setting('lock_timeout') || ' ' || current_setting('idle_in_transaction_session_timeout')"
+                    + " || ' ' || CAST(current_setting('TimeZone') = 'Asia/Tokyo' AS text)";
+
+    @Test
+    void its_limits_hold_in_its_own_transactions_only(@TempDir Path folder) throws IOException {
+        assumeTrue(Files.isExecutable(PROGRAM), "no pgbouncer on this machine");
+        try (TestSink sink = TestSink.on(TestDatabase.POSTGRESQL)) {
+            sink.database.execute("CREATE TABLE orders (id INT, limits TEXT DEFAULT " + LIMITS + ")");
+            int port = freePort();
+            Process pooler = start(folder, URI.create(sink.url.substring("jdbc:".length())), port);
+            try {
+                String url = "jdbc:postgresql://127.0.0.1:" + port + "/shop?user=postgres&prepareThreshold=0";
+                await().atMost(Duration.ofMinutes(1))
+                        .ignoreException(ConnectionException.class)
+                        .untilAsserted(() -> Jdbi.open(url).close());
+
+                sink.start(Worker.strict(), "connection.url", url, "db.timezone", "Asia/Tokyo")
+                        .put(List.of(record(0, "id", INT32_SCHEMA, 1)));
+
+                assertThat(sink.texts("SELECT limits FROM orders")).containsExactly("4s 8s true");
+                String ofOthers = Jdbi.create(url).withHandle(other -> other.createQuery("SELECT " + LIMITS)
+                        .mapTo(String.class)
+                        .one());
+                assertThat(ofOthers).isEqualTo("0 0 false");
+            } finally {
+                pooler.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    private static Process start(Path folder, URI server, int port) throws IOException {
+        // PgBouncer refuses to run as root.
+        String user = System.getProperty("user.name").equals("root") ? "user = nobody" : "";
+        Path settings = Files.writeString(folder.resolve("pgbouncer.ini"), """
+                [databases]
+                shop = host=127.0.0.1 port=%d dbname=%s user=postgres
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = %d
+                unix_socket_dir =
+                auth_type = any
+                pool_mode = transaction
+                default_pool_size = 1
+                ignore_startup_parameters = extra_float_digits
+                %s
+                """.formatted(
+                        server.getPort(), server.getPath().substring(1), port, user));
+        return new ProcessBuilder(PROGRAM.toString(), settings.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}
