@@ -24,6 +24,7 @@ topics:
   # Event time lies years back: nothing here may expire by it.
   tweets: {partitions: "${partitions}", config: {retention.ms: -1}}
   tweets-malformed: {partitions: 1, config: {retention.ms: -1}}
+  tweets-refused: {partitions: 1, config: {retention.ms: -1}}
   popular-tweets: {partitions: "${partitions}", config: {retention.ms: -1}}
   hashtag-counts: {partitions: "${partitions}", config: {cleanup.policy: compact}}
   trending-hashtags: {partitions: "${partitions}", config: {cleanup.policy: compact}}
@@ -37,6 +38,9 @@ connectors:
     topic: tweets
     malformed.rows: ${malformed}
     malformed.rows.topic: tweets-malformed
+    # Rows that the topic would refuse, such as those with a time in the future.
+    errors.tolerance: all
+    errors.deadletterqueue.topic.name: tweets-refused
     # Rows and the position in the file are committed in one transaction: no row twice, none lost.
     exactly.once.support: required
     value.converter: org.apache.kafka.connect.json.JsonConverter
@@ -121,13 +125,16 @@ jobs:
     class: dev.millrace.examples.trending.TrendingHashtags
     config:
       processing.guarantee: ${guarantee}
+      # Records that are no tweets, or have a time that the job's topics would refuse, are set aside.
+      deserialization.exception.handler: org.apache.kafka.streams.errors.LogAndContinueExceptionHandler
+      errors.dead.letter.queue.topic.name: tweets-malformed
     settings:
       live: ${network}
 
 errors:
   # Rows that are not tweets are set aside and counted, and leave the exit status at 0.
   tolerance: all
-  dead.letter.topics: [tweets-malformed]
+  dead.letter.topics: [tweets-malformed, tweets-refused]
 
 show:
   - title: The busiest minutes

@@ -19,6 +19,18 @@
       <artifactId>millrace-streams-dsl</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.twitter.twittertext</groupId>
+      <artifactId>twitter-text</artifactId>
+      <version>3.1.0</version>
+      <!-- The extractor needs only the JDK. The rest reads the configuration for the length of tweets. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-server</artifactId>
       <scope>test</scope>
@@ -69,6 +81,23 @@
         <configuration>
           <outputDirectory>${project.build.directory}/plugin</outputDirectory>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>plugin</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>twitter-text</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/plugin</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- The pipeline as a whole is tested when the plugins and the job are packaged. -->
       <plugin>

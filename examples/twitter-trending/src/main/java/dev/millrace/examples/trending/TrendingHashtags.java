@@ -14,6 +14,7 @@ import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.serde.JsonSerde;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
@@ -34,7 +35,7 @@ public final class TrendingHashtags implements Job {
     private static final Duration WINDOW = Duration.ofMinutes(1);
     private static final Duration LIVE_GRACE = Duration.ofHours(1);
 
-    private static final Serde<Tweet> TWEET = new TweetSerde();
+    private static final Serde<Tweet> TWEET = new TweetSerde(InstantSource.system());
     private static final Serde<Tally> TALLY = JsonSerde.of(Tally.class);
     private static final Serde<Standing> STANDING = JsonSerde.of(Standing.class);
     private static final Serde<Ranking> RANKING = JsonSerde.of(Ranking.class);

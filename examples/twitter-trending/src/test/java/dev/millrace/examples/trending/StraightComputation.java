@@ -1,5 +1,6 @@
 package dev.millrace.examples.trending;
 
+import com.twitter.twittertext.Extractor;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
@@ -23,8 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -45,10 +44,6 @@ public final class StraightComputation {
     static final int RANKS = 10;
     static final long WINDOW_MS = 60_000;
 
-    private static final Pattern WEB_ADDRESS = Pattern.compile("https?://\\S+");
-    private static final Pattern HASHTAG =
-            Pattern.compile("(?<![\\p{L}\\p{M}\\p{Nd}_&])#([\\p{L}\\p{M}\\p{Nd}_]++)(?!#)");
-    private static final Pattern LETTER = Pattern.compile("[\\p{L}\\p{M}]");
     /** The decoder's replacement for invalid bytes. */
     private static final char REPLACEMENT = '\uFFFD';
 
@@ -71,14 +66,7 @@ public final class StraightComputation {
 
         Set<String> hashtags() {
             Set<String> hashtags = new LinkedHashSet<>();
-            // A hashtag may follow an emoji, but touches neither a web address nor another hashtag.
-            String plain = WEB_ADDRESS.matcher(text).replaceAll("#").replaceAll("[\uFE0E\uFE0F]", " ");
-            Matcher matcher = HASHTAG.matcher(plain);
-            while (matcher.find()) {
-                if (LETTER.matcher(matcher.group(1)).find()) {
-                    hashtags.add(matcher.group(1).toLowerCase(Locale.ROOT));
-                }
-            }
+            new Extractor().extractHashtags(text).forEach(hashtag -> hashtags.add(hashtag.toLowerCase(Locale.ROOT)));
             return hashtags;
         }
     }

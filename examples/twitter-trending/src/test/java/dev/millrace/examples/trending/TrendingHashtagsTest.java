@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.millrace.examples.trending.StraightComputation.Result;
 import dev.millrace.examples.trending.StraightComputation.Trend;
 import dev.millrace.streams.JobContext;
@@ -95,6 +96,36 @@ class TrendingHashtagsTest {
                             "b@60000",
                             1L));
             assertThat(popular(driver)).isEmpty();
+        }
+    }
+
+    @Test
+    void sets_aside_tweets_whose_time_its_topics_would_refuse() throws IOException {
+        Map<String, Object> config = new HashMap<>();
+        new YAMLMapper()
+                .readTree(Path.of("pipeline.yaml").toFile())
+                .at("/jobs/trending/config")
+                .properties()
+                .forEach(setting ->
+                        config.put(setting.getKey(), setting.getValue().asText()));
+        config.remove("processing.guarantee");
+        Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "mastodon")));
+        try (var driver = new TopologyDriver(live, config, 1)) {
+            var in = driver.createInputTopic(
+                    "tweets", Serdes.String().serializer(), Serdes.String().serializer());
+            List<String> refused =
+                    List.of("{\"created_at\":99999999999999,\"text\":\"#a\"}", "{\"created_at\":-1,\"text\":\"#a\"}");
+            refused.forEach(tweet -> in.pipeInput("k", tweet));
+            in.pipeInput("k", "{\"created_at\":60000,\"text\":\"#a\"}");
+
+            assertThat(counts(driver)).isEqualTo(Map.of("a@60000", 1L));
+            assertThat(driver.createOutputTopic(
+                                    "tweets-malformed",
+                                    Serdes.String().deserializer(),
+                                    Serdes.String().deserializer())
+                            .readKeyValuesToList())
+                    .extracting(letter -> letter.value)
+                    .isEqualTo(refused);
         }
     }
 
