@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.JsonReader;
 import dev.millrace.connector.values.KeyColumn;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.ValueException;
@@ -99,7 +100,8 @@ abstract class ExactValuesSuite {
 
     private static SinkRecord given(String kind, String text) throws ValueException {
         if (kind.equals("plain")) {
-            return plain(0, Map.of("v", text.matches("[-.\\d]+") ? new BigDecimal(text) : text));
+            Object value = text.matches("[-.\\d]+|true") ? JsonReader.read(text) : text;
+            return plain(0, Map.of("v", value));
         }
         Schema schema =
                 switch (kind) {
@@ -209,6 +211,17 @@ abstract class ExactValuesSuite {
         }
         assertThat(sink.texts("SELECT id, price FROM orders ORDER BY id")).containsExactly("1.00 0.13", "2.00 0.30");
         assertThat(worker.reasons).singleElement().asString().contains("is part of the primary key");
+    }
+
+    @Test
+    void a_negative_zero_keeps_its_sign_or_gets_a_warning() {
+        try (LoggedWarnings warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            sink.start(worker).put(List.of(record(0, "v", FLOAT64_SCHEMA, -0.0)));
+
+            boolean kept = sink.rows("SELECT v FROM orders").equals(List.of(-0.0));
+            assertThat(kept).isEqualTo(kind == TestDatabase.POSTGRESQL);
+            assertThat(warnings.lines()).hasSize(kept ? 0 : 1);
+        }
     }
 
     @Test

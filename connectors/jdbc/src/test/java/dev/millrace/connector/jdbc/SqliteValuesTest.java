@@ -36,6 +36,8 @@ class SqliteValuesTest extends ExactValuesSuite {
                 TEXT     | text                   | 12345678901234567890123        | text 12345678901234567890123
                 TEXT     | float64                | 0.30000000000000004            | text 0.30000000000000004
                 TEXT     | text                   | a<HALF>b                       | !surrogate
+                TEXT     | plain                  | true                           | text true
+                NUMERIC  | text                   | NaN                            | text NaN
                 BOOLEAN  | int64                  | 5                              | integer 5
                 BLOB     | text                   | AP8=                           | blob 00FF
                 """;

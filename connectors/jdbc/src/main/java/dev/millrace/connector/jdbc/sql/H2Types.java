@@ -22,6 +22,9 @@ final class H2Types implements SqlTypes {
         if (array.matches()) {
             return ColumnType.arrayOf(existing(array.group(1)), declaration);
         }
+        if (declaration.startsWith("ENUM(")) {
+            return ColumnType.of(Kind.ENUM, declaration);
+        }
         DeclaredType type = DeclaredType.of(declaration);
         if (type.isInterval()) {
             Matcher fraction = INTERVAL_FRACTION.matcher(declaration);

@@ -79,7 +79,10 @@ final class SqliteTypes implements SqlTypes {
         if (value instanceof String text) {
             return switch (column.kind()) {
                 case TIME -> true;
-                case FLOAT64, DECIMAL -> column.scale() == ColumnType.ANY_SCALE && !isNumber(text);
+                case FLOAT64 -> !NUMBER.matcher(text).matches() && Numbers.notFinite(text) == null;
+                case DECIMAL ->
+                    column.scale() == ColumnType.ANY_SCALE
+                            && !NUMBER.matcher(text).matches();
                 default -> false;
             };
         }
@@ -89,10 +92,6 @@ final class SqliteTypes implements SqlTypes {
             case BOOLEAN, BYTES, DATE, TIME, TIMESTAMP, OTHER -> value instanceof Number || value instanceof byte[];
             default -> value instanceof byte[];
         };
-    }
-
-    private static boolean isNumber(String text) {
-        return NUMBER.matcher(text).matches() || Numbers.notFinite(text) != null;
     }
 
     @Override
@@ -143,11 +142,10 @@ final class SqliteTypes implements SqlTypes {
     }
 
     /** Returns the long or double that is equal to a decimal, or null. */
-    private static @Nullable Number exact(BigDecimal decimal) throws ValueException {
+    private static @Nullable Number exact(BigDecimal decimal) {
         if (decimal.stripTrailingZeros().scale() <= 0 && decimal.toBigInteger().bitLength() < Long.SIZE) {
             return decimal.longValue();
         }
-        double number = decimal.doubleValue();
-        return Double.isFinite(number) && Numbers.toDecimal(number).compareTo(decimal) == 0 ? number : null;
+        return Numbers.exactFloat64(decimal);
     }
 }

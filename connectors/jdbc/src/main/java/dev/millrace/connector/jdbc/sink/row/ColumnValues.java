@@ -124,6 +124,7 @@ final class ColumnValues {
         return elements;
     }
 
+    /** A boolean field in a text column gets the database's own text. */
     private Object converted(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         return switch (column.kind()) {
             case WHOLE_NUMBER -> whole(value);
@@ -131,7 +132,7 @@ final class ColumnValues {
             case FLOAT32 -> signed(Numbers.toFloat32(value));
             case FLOAT64 -> signed(Numbers.toFloat64(value));
             case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
-            case TEXT, PADDED_TEXT -> text(column, value);
+            case TEXT, PADDED_TEXT -> value instanceof Boolean && schema != null ? value : text(column, value);
             case BYTES, PADDED_BYTES -> bytes(column, value);
             case BITS -> bits(column, value);
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
@@ -186,11 +187,8 @@ final class ColumnValues {
         return number;
     }
 
-    /** Databases cut or drop blanks at the end silently. Each has its own text for a boolean. */
+    /** Databases cut or drop blanks at the end silently. */
     private Object text(ColumnType column, Object value) throws ValueException {
-        if (value instanceof Boolean) {
-            return value;
-        }
         String text = text(value);
         int size = column.size();
         if (size > 0 && text.length() > size && text.codePointCount(0, text.length()) > size) {

@@ -30,6 +30,9 @@ public final class WaitingRows implements AutoCloseable {
     /** The pause after an attempt, as a multiple of the time that it spent in vain. */
     private static final int PAUSE_FACTOR = 4;
 
+    /** Limits the time for setting rows aside in one call, since the worker must poll in between. */
+    private static final long FINISH_MS_MAX = 10_000;
+
     private final WaitingRoom room;
     private final ForeignKeys foreignKeys;
     private final Patience patience;
@@ -90,7 +93,6 @@ public final class WaitingRows implements AutoCloseable {
     public void add(TopicPartition partition, SinkRecord record, Row row) {
         synchronized (room) {
             WaitingPartition waiting = own.computeIfAbsent(partition, absent -> new WaitingPartition());
-            // The rows of a task that was replaced make way.
             room.partitions.put(partition, waiting);
             waiting.arrivalMs = clockMs.getAsLong();
             waiting.add(new WaitingRow(waiting, record, row, waiting.arrivalMs));
@@ -154,6 +156,8 @@ public final class WaitingRows implements AutoCloseable {
         synchronized (room) {
             long startMs = clockMs.getAsLong();
             attemptMs = startMs;
+            // A task that was replaced may have put its own rows in their place.
+            room.partitions.putAll(own);
             int before = room.rows().size();
             new Attempt(room, foreignKeys, writer).run();
             List<WaitingRow> left = room.rows();
@@ -182,8 +186,9 @@ public final class WaitingRows implements AutoCloseable {
                 .collect(Collectors.toSet());
         Set<WaitingRow> due = first.isEmpty() ? overdue : first;
         Set<WaitingPartition> partitions = Set.copyOf(own.values());
+        long deadlineMs = clockMs.getAsLong() + FINISH_MS_MAX;
         for (WaitingRow row : rows) {
-            if (!partitions.contains(row.partition)) {
+            if (!partitions.contains(row.partition) || clockMs.getAsLong() > deadlineMs) {
                 continue;
             }
             if (row.state == WaitingRow.State.REFUSED || due.contains(row)) {
