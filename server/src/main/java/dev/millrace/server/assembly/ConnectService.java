@@ -80,7 +80,6 @@ class ConnectService {
     private static Map<String, String> workerSettings(ServerConfig settings, String bootstrapServers) {
         Map<String, String> connect = new HashMap<>(settings.connect());
         connect.putIfAbsent(WorkerConfig.BOOTSTRAP_SERVERS, bootstrapServers);
-        connect.putIfAbsent(WorkerConfig.PLUGIN_PATH, System.getProperty("millrace.plugin.path", ""));
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
         return connect;
     }

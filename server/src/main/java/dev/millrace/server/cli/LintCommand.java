@@ -80,7 +80,6 @@ final class LintCommand extends ResultCommand {
                 throw new UsageException("--plugin-path " + folder + ": no such folder");
             }
         }
-        folders.add(System.getProperty("millrace.plugin.path", ""));
         folders.removeIf(String::isEmpty);
         return MillraceServer.workerConfig(
                 ServerConfig.of(
