@@ -6,11 +6,14 @@ import dev.millrace.server.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.commons.cli.Option;
 
 /** The argument {@code PATH} with the option {@code --set}: a connector file, a folder of them, or a pipeline. */
 final class DeclarationArgument {
     static final String HELP = " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
+
+    private static final Pattern DATA_FILE = Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt)(\\.gz)?$");
 
     private DeclarationArgument() {}
 
@@ -45,6 +48,15 @@ final class DeclarationArgument {
 
     /** Reads the argument, and fails on the first file with an error. */
     static Declaration read(Invocation invocation, Map<String, String> given) throws UsageException {
-        return reader(invocation, given).read(path(invocation)).requireNoErrors();
+        Path path = path(invocation);
+        Declaration declaration = reader(invocation, given).read(path);
+        if (declaration.kind() == Declaration.Kind.FILE
+                && !declaration.errors().isEmpty()
+                && DATA_FILE.matcher(path.toString()).find()) {
+            throw new UserError(path + " holds data, but this command takes a connector file, a folder of them, or a"
+                    + " pipeline: to see its records, preview a file source.properties with the lines name=source,"
+                    + " connector.class=CsvSourceConnector, topic=source and input.path=" + path);
+        }
+        return declaration.requireNoErrors();
     }
 }

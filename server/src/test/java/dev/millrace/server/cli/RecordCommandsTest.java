@@ -219,6 +219,16 @@ class RecordCommandsTest {
         assertThat(preview(1, sink("previewed"), 1)).contains("no topic matches 'previewed'");
     }
 
+    @Test
+    void a_preview_of_a_data_file_names_the_connector_file_that_it_needs() throws IOException {
+        Path file = Files.writeString(folder.resolve("orders.csv"), "id,total\n1,2\n");
+
+        assertThat(run(1, "preview", file.toString()).lines())
+                .singleElement()
+                .asString()
+                .contains("takes a connector file", "CsvSourceConnector", "input.path=" + file);
+    }
+
     private static String test(int status, String input, String expect) throws IOException {
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
                 name: shop
