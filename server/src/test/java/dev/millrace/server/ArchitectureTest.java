@@ -32,6 +32,8 @@ class ArchitectureTest {
             .definedBy("dev.millrace.server.http")
             .layer("config")
             .definedBy("dev.millrace.server.config")
+            .layer("access")
+            .definedBy("dev.millrace.server.access")
             .layer("logging")
             .definedBy("dev.millrace.server.logging")
             .whereLayer("cli")
@@ -52,6 +54,8 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("assembly")
             .whereLayer("config")
             .mayOnlyBeAccessedByLayers("cli", "run", "assembly", "http")
+            .whereLayer("access")
+            .mayOnlyBeAccessedByLayers("cli", "run", "cluster")
             .whereLayer("logging")
             .mayOnlyBeAccessedByLayers("cli", "run");
 

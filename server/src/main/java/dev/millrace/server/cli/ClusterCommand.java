@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.cluster.LocalCluster;
 import dev.millrace.server.cluster.Report;
 import dev.millrace.server.logging.Logs;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** The shared part of the {@code millrace cluster} commands: the choice of the cluster, progress, and the output format. */
@@ -70,17 +70,23 @@ abstract class ClusterCommand implements Command {
         return new LocalCluster(Path.of(invocation.value("data").orElse(FOLDER)), progress);
     }
 
-    static Option bootstrapOption() {
-        return Command.valued(
-                "bootstrap-servers", "HOST:PORT,...", "Brokers of any cluster, instead of the cluster in --data.");
+    /** Returns the options that name any cluster. */
+    static Options accessOptions() {
+        return new Options()
+                .addOption(Command.valued(
+                        "bootstrap-servers",
+                        "HOST:PORT,...",
+                        "Brokers of any cluster, instead of the cluster in --data."))
+                .addOption(BrokerOptions.commandConfig());
     }
 
-    static String bootstrapServers(Invocation invocation, Consumer<String> progress)
-            throws UsageException, IOException {
-        Optional<String> named = invocation.value("bootstrap-servers");
+    static BrokerAccess access(Invocation invocation, Consumer<String> progress) throws UsageException, IOException {
+        Optional<BrokerAccess> named = BrokerOptions.access(invocation);
         if (named.isPresent() && invocation.has("data")) {
             throw new UsageException("--bootstrap-servers and --data exclude each other");
         }
-        return named.isPresent() ? named.get() : local(invocation, progress).bootstrapServers();
+        return named.isPresent()
+                ? named.get()
+                : BrokerAccess.of(local(invocation, progress).bootstrapServers());
     }
 }

@@ -37,7 +37,7 @@ final class ClusterRebalanceCommand extends ClusterCommand {
                         .longOpt("dry-run")
                         .desc("Show the moves and change nothing.")
                         .get())
-                .addOption(bootstrapOption());
+                .addOptions(accessOptions());
     }
 
     @Override
@@ -48,6 +48,6 @@ final class ClusterRebalanceCommand extends ClusterCommand {
                 Set.copyOf(invocation.numbers("without", 0)),
                 invocation.number("throttle", 1).orElse(null),
                 invocation.has("dry-run"));
-        return Rebalance.run(bootstrapServers(invocation, progress), options, progress);
+        return Rebalance.run(access(invocation, progress), options, progress);
     }
 }

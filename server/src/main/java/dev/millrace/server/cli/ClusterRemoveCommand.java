@@ -22,7 +22,7 @@ final class ClusterRemoveCommand extends ClusterCommand {
     Options ownOptions() {
         return new Options()
                 .addOption(Command.valued("node", "ID", "The node to remove."))
-                .addOption(bootstrapOption());
+                .addOptions(accessOptions());
     }
 
     @Override
@@ -31,6 +31,6 @@ final class ClusterRemoveCommand extends ClusterCommand {
         int id = invocation
                 .number("node", 0)
                 .orElseThrow(() -> new UsageException("--node is missing: name the node to remove"));
-        return NodeRemoval.run(bootstrapServers(invocation, progress), id);
+        return NodeRemoval.run(access(invocation, progress), id);
     }
 }

@@ -21,12 +21,12 @@ final class ClusterStatusCommand extends ClusterCommand {
 
     @Override
     Options ownOptions() {
-        return new Options().addOption(bootstrapOption());
+        return accessOptions();
     }
 
     @Override
     Report run(Invocation invocation, Consumer<String> progress)
             throws UsageException, IOException, InterruptedException {
-        return StatusQuery.run(bootstrapServers(invocation, progress));
+        return StatusQuery.run(access(invocation, progress));
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import dev.millrace.connect.pipeline.DeclaredConnector;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
@@ -40,9 +41,12 @@ final class DryRunOptions {
         Path file = invocation.value("config").map(Path::of).orElse(null);
         List<String> overrides = new ArrayList<>(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);
-        String brokers = invocation
-                .value("bootstrap-servers")
-                .orElse(Objects.requireNonNullElse(server.bootstrapServers(), "127.0.0.1:9092"));
+        BrokerAccess cluster = BrokerOptions.access(invocation)
+                .orElseGet(
+                        () -> BrokerAccess.of(Objects.requireNonNullElse(server.bootstrapServers(), "127.0.0.1:9092")));
+        String brokers = cluster.bootstrapServers();
+        cluster.requireOwn("connect.bootstrap.servers", server.connect().get(WorkerConfig.BOOTSTRAP_SERVERS));
+        cluster.settings().forEach((name, value) -> overrides.add(0, ServerConfig.CONNECT_PREFIX + name + "=" + value));
         List<String> folders = new ArrayList<>(invocation.values("plugin-path"));
         folders.addAll(MillraceServer.workerConfig(server, brokers).pluginPath());
         overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH + "=" + String.join(",", folders));

@@ -1,6 +1,7 @@
 package dev.millrace.server.cli;
 
 import dev.millrace.connect.pipeline.PipelineException;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import dev.millrace.server.client.RestException;
@@ -25,7 +26,7 @@ final class ErrorLine {
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }
-        err.println("millrace: " + TerminalText.line(oneLine(exception)));
+        err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(oneLine(exception))));
         err.flush();
     }
 

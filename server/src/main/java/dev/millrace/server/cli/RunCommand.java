@@ -47,6 +47,7 @@ final class RunCommand implements Command {
                         "bootstrap-servers",
                         "HOST:PORT,...",
                         "Run on this cluster, Millrace or Apache Kafka, instead of a broker inside this process."))
+                .addOption(BrokerOptions.commandConfig())
                 .addOptionGroup(new OptionGroup()
                         .addOption(Option.builder()
                                 .longOpt("until-done")
@@ -109,7 +110,7 @@ final class RunCommand implements Command {
         return new RunOptions(
                 Path.of(pipeline),
                 invocation.assignments("set"),
-                invocation.value("bootstrap-servers").orElse(null),
+                BrokerOptions.access(invocation).orElse(null),
                 untilDone,
                 invocation.value("data").map(Path::of).orElse(null),
                 invocation.has("fresh"),

@@ -1,6 +1,7 @@
 package dev.millrace.server.cluster;
 
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -26,28 +26,17 @@ final class ClusterClient implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     final Admin admin;
-    private final String bootstrapServers;
+    private final BrokerAccess cluster;
 
-    ClusterClient(String bootstrapServers, int requestTimeoutMs) {
-        this.bootstrapServers = bootstrapServers;
-        try {
-            this.admin = Admin.create(Map.of(
-                    AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                    bootstrapServers,
-                    AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                    requestTimeoutMs,
-                    AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
-                    (long) requestTimeoutMs,
-                    AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                    ATTEMPTS * requestTimeoutMs,
-                    AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG,
-                    false));
-        } catch (KafkaException e) {
-            throw new UserError(
-                    "--bootstrap-servers " + bootstrapServers + ": " + cause(e).getMessage()
-                            + "; expected HOST:PORT, several separated by commas",
-                    e);
-        }
+    ClusterClient(BrokerAccess cluster, int requestTimeoutMs) {
+        this.cluster = cluster;
+        this.admin = cluster.admin(Map.of(
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                requestTimeoutMs,
+                AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
+                (long) requestTimeoutMs,
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                ATTEMPTS * requestTimeoutMs));
     }
 
     /** Returns the partitions of all topics, including the internal ones. */
@@ -88,10 +77,11 @@ final class ClusterClient implements AutoCloseable {
 
     private UserError failure(String action, Throwable cause) {
         String reason = cause instanceof TimeoutException
-                ? "no answer from " + bootstrapServers
+                ? "no answer from " + cluster.bootstrapServers()
                         + "; check the address, and that a majority of the controllers runs"
                 : String.valueOf(cause.getMessage());
-        return new UserError("could not " + action + ": " + reason, cause);
+        return new UserError(
+                "could not " + action + ": " + cluster.refusal(cause).orElse(reason), cause);
     }
 
     private static Throwable cause(Exception e) {

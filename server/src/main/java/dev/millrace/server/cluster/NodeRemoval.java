@@ -1,6 +1,7 @@
 package dev.millrace.server.cluster;
 
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import java.util.List;
 import org.apache.kafka.clients.admin.QuorumInfo;
 
@@ -17,8 +18,8 @@ public final class NodeRemoval {
         }
     }
 
-    public static Report run(String bootstrapServers, int id) throws InterruptedException {
-        try (var client = new ClusterClient(bootstrapServers, REQUEST_TIMEOUT_MS)) {
+    public static Report run(BrokerAccess cluster, int id) throws InterruptedException {
+        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
             StatusReport.Member node = removable(StatusQuery.status(client), id);
             QuorumInfo quorum = client.get(
                     "describe the quorum", client.admin.describeMetadataQuorum().quorumInfo());

@@ -1,6 +1,7 @@
 package dev.millrace.server.cluster;
 
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,9 +35,9 @@ public final class Rebalance {
         this.progress = progress;
     }
 
-    public static Report run(String bootstrapServers, RebalanceOptions options, Consumer<String> progress)
+    public static Report run(BrokerAccess cluster, RebalanceOptions options, Consumer<String> progress)
             throws InterruptedException {
-        try (var client = new ClusterClient(bootstrapServers, REQUEST_TIMEOUT_MS)) {
+        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
             var rebalance = new Rebalance(client, options, progress);
             List<Move> moves = rebalance.plan();
             if (!options.dryRun()) {

@@ -1,5 +1,6 @@
 package dev.millrace.server.cluster;
 
+import dev.millrace.server.access.BrokerAccess;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +32,8 @@ public final class StatusQuery {
         this.client = client;
     }
 
-    public static Report run(String bootstrapServers) throws InterruptedException {
-        try (var client = new ClusterClient(bootstrapServers, REQUEST_TIMEOUT_MS)) {
+    public static Report run(BrokerAccess cluster) throws InterruptedException {
+        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
             return status(client);
         }
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Properties;
 
 /** Reads a properties file, such as Apache Kafka's server.properties. */
-final class PropertiesFile {
+public final class PropertiesFile {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -25,7 +25,7 @@ final class PropertiesFile {
      *
      * @throws UserError when it can't be read
      */
-    static Map<String, String> read(Path file) {
+    public static Map<String, String> read(Path file) {
         var properties = new Properties();
         try {
             properties.load(new StringReader(text(Files.readAllBytes(file))));

@@ -3,6 +3,7 @@ package dev.millrace.server.run;
 import dev.millrace.connect.pipeline.Pipeline;
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsApplication;
@@ -57,16 +58,17 @@ final class JobHost {
             logger.setLevel(Level.OFF);
         }
         try {
-            withJobClasses(() -> create(name, job, config(name, job, "127.0.0.1:0", Path.of(""))))
+            withJobClasses(() -> create(name, job, BrokerAccess.of("127.0.0.1:0"), Path.of("")))
                     .close();
         } finally {
             levels.forEach(Logger::setLevel);
         }
     }
 
-    RunningJob start(String name, Pipeline.Job job, String bootstrapServers, Path data) {
+    RunningJob start(String name, Pipeline.Job job, BrokerAccess brokers, Path data) {
+        JobClients.requireNoForeignLogin(name, brokers, job.config());
         return withJobClasses(() -> {
-            RunningJob created = create(name, job, config(name, job, bootstrapServers, data));
+            RunningJob created = create(name, job, brokers, data);
             created.start();
             return created;
         });
@@ -84,19 +86,21 @@ final class JobHost {
         }
     }
 
-    private RunningJob create(String name, Pipeline.Job job, Map<String, Object> config) {
+    private RunningJob create(String name, Pipeline.Job job, BrokerAccess brokers, Path data) {
+        Map<String, Object> config = config(name, job, brokers.bootstrapServers(), data);
         try {
             Class<?> type = Class.forName(job.className(), true, classes);
             var context = new JobContext(name, job.settings());
             if (Job.class.isAssignableFrom(type)) {
                 var made = (Job) type.getConstructor().newInstance();
                 Topology topology = made.build(context);
+                config.putAll(JobClients.settings(brokers, config));
                 var application = new StreamsApplication(topology, config);
                 var topics = new JobTopics(topology.sourceTopics(), List.of(), topology.sinkTopics());
                 return new RunningJob(new Application(name, application, application::close), topics);
             }
             if (KafkaJob.class.isAssignableFrom(type)) {
-                var made = new ObservedKafkaJob((KafkaJob) type.getConstructor().newInstance());
+                var made = new ObservedKafkaJob((KafkaJob) type.getConstructor().newInstance(), brokers);
                 return new RunningJob(KafkaJobs.create(made, context, config), made.topics());
             }
             throw new UserError("job " + name + ": " + job.className() + " does not implement " + Job.class.getName()

@@ -5,7 +5,9 @@ import dev.millrace.connect.pipeline.PipelineFile;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
@@ -16,15 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a pipeline in this process: starts a server unless the user names a cluster, deploys topics, connectors and jobs,
@@ -39,6 +39,10 @@ public final class PipelineRun {
     private static final long ABANDON_MS = 2_000;
 
     private final RunOptions options;
+
+    /** Null for a broker in this process. */
+    private final @Nullable BrokerAccess cluster;
+
     private final Console console;
     private final CountDownLatch stop = new CountDownLatch(1);
     /** Fails when the disk is full. */
@@ -54,6 +58,7 @@ public final class PipelineRun {
 
     public PipelineRun(RunOptions options, java.io.PrintWriter out, boolean terminal) {
         this.options = options;
+        this.cluster = RunServerConfig.access(options);
         this.console = new Console(out, terminal);
     }
 
@@ -150,12 +155,12 @@ public final class PipelineRun {
     private RunReport run(
             PipelinePart part, ServerConfig config, JobHost jobHost, Path data, boolean untilDone, long startedMs)
             throws InterruptedException {
-        if (options.bootstrapServers() != null) {
-            Cluster.requireReachable(options.bootstrapServers());
+        if (cluster != null) {
+            Cluster.requireReachable(cluster);
         }
         MillraceServer server = MillraceServer.start(config);
         try {
-            console.line((options.bootstrapServers() == null ? "server ready on " : "running on ")
+            console.line((cluster == null ? "server ready on " : "running on ")
                     + server.bootstrapServers()
                     + server.httpAddress().map(a -> ", http " + a).orElse(""));
             return run(part, server, jobHost, data, untilDone, startedMs);
@@ -182,7 +187,7 @@ public final class PipelineRun {
                 : DataDirectory.defaultFor(
                         pipeline,
                         options.settings(),
-                        Objects.requireNonNullElse(options.bootstrapServers(), ""),
+                        cluster == null ? "" : cluster.bootstrapServers(),
                         options.only());
     }
 
@@ -194,16 +199,16 @@ public final class PipelineRun {
     private RunReport run(
             PipelinePart part, MillraceServer server, JobHost jobHost, Path data, boolean untilDone, long startedMs)
             throws InterruptedException {
-        var clients = new Properties();
-        clients.put("bootstrap.servers", server.bootstrapServers());
-        clients.put("enable.metrics.push", false);
+        BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())
+                ? cluster
+                : BrokerAccess.of(server.bootstrapServers());
         List<RunningJob> jobs = new ArrayList<>();
-        try (Admin admin = Admin.create(clients);
-                Consumer<byte[], byte[]> reader = reader(clients)) {
+        try (Admin admin = Admin.create(brokers.config(Map.of()));
+                Consumer<byte[], byte[]> reader = reader(brokers)) {
             new Topics(admin).ensure(part.whole().topics());
             deployed = true;
             for (var job : part.jobs().entrySet()) {
-                jobs.add(jobHost.start(job.getKey(), job.getValue(), server.bootstrapServers(), data));
+                jobs.add(jobHost.start(job.getKey(), job.getValue(), brokers, data));
             }
             Supplier<WorkerProgress> worker = start(part.connectors(), server);
             Supplier<Progress> progress = () -> new Progress(
@@ -253,14 +258,8 @@ public final class PipelineRun {
         return worker::progress;
     }
 
-    private static Consumer<byte[], byte[]> reader(Properties clients) {
-        var settings = new Properties();
-        settings.putAll(clients);
-        settings.put("isolation.level", "read_committed");
-        settings.put("enable.auto.commit", false);
-        // Records may expire between the lookup of a log's start and the read.
-        settings.put("auto.offset.reset", "earliest");
-        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    private static Consumer<byte[], byte[]> reader(BrokerAccess brokers) {
+        return RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")));
     }
 
     /** Watches the run. Returns the findings of its last checks when all input is processed, and nothing when it is stopped. */
@@ -295,7 +294,7 @@ public final class PipelineRun {
                 throw new UserError(failure);
             }
         } catch (UserError e) {
-            storageLost = options.bootstrapServers() == null;
+            storageLost = cluster == null;
             throw e;
         }
     }

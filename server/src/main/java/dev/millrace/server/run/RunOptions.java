@@ -1,5 +1,6 @@
 package dev.millrace.server.run;
 
+import dev.millrace.server.access.BrokerAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pipeline the file or its folder
  * @param settings values of the pipeline's variables
- * @param bootstrapServers the cluster to use; null for a broker in this process
+ * @param cluster the cluster to use; null for a broker in this process
  * @param untilDone whether to end when all input is processed; null for the pipeline's default
  * @param data the data folder; null for the default
  * @param fresh whether to delete the data folder first
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record RunOptions(
         Path pipeline,
         Map<String, String> settings,
-        @Nullable String bootstrapServers,
+        @Nullable BrokerAccess cluster,
         @Nullable Boolean untilDone,
         @Nullable Path data,
         boolean fresh,

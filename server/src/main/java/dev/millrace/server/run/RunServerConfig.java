@@ -1,10 +1,14 @@
 package dev.millrace.server.run;
 
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Decides the settings of the server that a run starts: a complete node, or a Connect worker for another cluster. */
 final class RunServerConfig {
@@ -14,16 +18,43 @@ final class RunServerConfig {
 
     private RunServerConfig() {}
 
+    /**
+     * Returns the user's cluster, or null. The security settings among the worker's overrides are for all clients of the run,
+     * unless the worker has another address.
+     *
+     * @throws dev.millrace.server.UserError when an override would lead the settings of a file elsewhere
+     */
+    static @Nullable BrokerAccess access(RunOptions options) {
+        BrokerAccess cluster = options.cluster();
+        if (cluster == null) {
+            return null;
+        }
+        Map<String, String> overrides = ServerConfig.parseOverrides(options.overrides());
+        Map<String, String> security = ConnectorDefinition.withPrefix(ServerConfig.CONNECT_PREFIX, overrides);
+        security.keySet().removeIf(name -> !name.matches("(security|sasl|ssl)\\..*"));
+        for (String prefix : List.of("", ServerConfig.CONNECT_PREFIX)) {
+            String setting = prefix + ServerConfig.BOOTSTRAP_SERVERS;
+            String servers = overrides.getOrDefault(setting, cluster.bootstrapServers());
+            cluster.requireOwn("--override " + setting, servers);
+            if (!cluster.covers(servers)) {
+                security.clear();
+            }
+        }
+        return cluster.with(security);
+    }
+
     static ServerConfig of(RunOptions options, PipelinePart part, Path data) {
         Map<String, String> settings = new HashMap<>();
-        if (options.bootstrapServers() == null) {
+        BrokerAccess cluster = options.cluster();
+        if (cluster == null) {
             settings.put(ServerConfig.PROCESS_ROLES, "broker,controller,connect");
             settings.put("log.dirs", data.resolve("log").toString());
             // Kafka waits for more members before it assigns partitions. All members of this group are in this process.
             settings.put("group.initial.rebalance.delay.ms", "0");
         } else {
             settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? Role.NO_PART : "connect");
-            settings.put(ServerConfig.BOOTSTRAP_SERVERS, options.bootstrapServers());
+            settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
+            cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
         }
         String group = "millrace-" + part.whole().name();

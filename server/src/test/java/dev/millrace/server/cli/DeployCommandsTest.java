@@ -126,6 +126,15 @@ class DeployCommandsTest {
     }
 
     @Test
+    void a_warning_of_a_task_is_described_without_its_secret() throws IOException {
+        declare("warned", "RUNNING", "'door.code': 'sesame-3'");
+        run(0, "apply @");
+
+        await().untilAsserted(() -> assertThat(run(0, "describe warned"))
+                .contains("task 0:\n  warning: The door is open: change [hidden]"));
+    }
+
+    @Test
     void an_empty_folder_is_an_error() {
         assertThat(run(1, "apply @ --deployment shop --prune")).contains("check the path");
     }

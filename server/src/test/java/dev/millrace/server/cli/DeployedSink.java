@@ -10,6 +10,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
+import org.slf4j.LoggerFactory;
 
 /** A sink that discards its records, and fails where its setting {@code fail.in} says. */
 public final class DeployedSink extends SinkConnector {
@@ -67,6 +68,7 @@ public final class DeployedSink extends SinkConnector {
 
         @Override
         public void start(Map<String, String> config) {
+            LoggerFactory.getLogger(Discard.class).warn("The door is open: change {}", config.get("door.code"));
             failIn("start", config);
         }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,21 +68,23 @@ class NodeRemovalTest {
     @Test
     void removes_a_node_only_once_it_is_empty_and_stopped() throws Exception {
         awaitNodes("1 up 2", "2 up 2", "3 up 2");
-        assertThatThrownBy(() -> NodeRemoval.run(address(1), 3)).hasMessageContaining("rebalance --without 3");
+        assertThatThrownBy(() -> NodeRemoval.run(BrokerAccess.of(address(1)), 3))
+                .hasMessageContaining("rebalance --without 3");
 
-        Rebalance.run(address(1), new RebalanceOptions(null, Set.of(3), 1_000_000, false), line -> {});
+        Rebalance.run(BrokerAccess.of(address(1)), new RebalanceOptions(null, Set.of(3), 1_000_000, false), line -> {});
         awaitNodes("1 up 3", "2 up 3", "3 up 0");
-        assertThatThrownBy(() -> NodeRemoval.run(address(1), 3)).hasMessageContaining("stop it first");
+        assertThatThrownBy(() -> NodeRemoval.run(BrokerAccess.of(address(1)), 3))
+                .hasMessageContaining("stop it first");
 
         nodes.remove(3).close();
         awaitNodes("1 up 3", "2 up 3", "3 down 0");
-        NodeRemoval.run(address(1), 3);
+        NodeRemoval.run(BrokerAccess.of(address(1)), 3);
         awaitNodes("1 up 3", "2 up 3");
     }
 
     /** @param expected each node's id, state and number of replicas */
     private void awaitNodes(String... expected) {
-        await().untilAsserted(() -> assertThat(StatusQuery.run(address(1)))
+        await().untilAsserted(() -> assertThat(StatusQuery.run(BrokerAccess.of(address(1))))
                 .isInstanceOfSatisfying(StatusReport.class, status -> {
                     assertThat(status.activeController()).isNotNull();
                     assertThat(status.nodes())

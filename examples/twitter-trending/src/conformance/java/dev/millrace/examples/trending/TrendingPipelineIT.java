@@ -9,6 +9,7 @@ import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.pipeline.PipelineException;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.server.UserError;
+import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.run.PipelineRun;
 import dev.millrace.server.run.RunOptions;
 import dev.millrace.server.run.RunReport;
@@ -70,7 +71,7 @@ class TrendingPipelineIT {
                         new RunOptions(
                                 EXAMPLE,
                                 settings,
-                                broker.bootstrapServers(),
+                                BrokerAccess.of(broker.bootstrapServers()),
                                 true,
                                 folder.resolve("data"),
                                 false,
