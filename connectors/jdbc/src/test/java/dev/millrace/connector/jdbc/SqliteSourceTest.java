@@ -52,6 +52,17 @@ class SqliteSourceTest extends SourceSuite {
     }
 
     @Test
+    void declares_the_topic_of_an_empty_table() {
+        sql("create table returns (id int primary key)");
+
+        assertThat(source.set("mode=bulk", "poll.interval.ms=-1", "topic.prefix=shop_")
+                        .start()
+                        .readAll())
+                .isEmpty();
+        assertThat(source.declaredTopics()).isEqualTo("shop_returns");
+    }
+
+    @Test
     void reads_tables_whose_foreign_keys_form_a_cycle_or_lead_nowhere() {
         sql(
                 "create table a (id int primary key, shop references Shops, lost references nowhere)",

@@ -102,6 +102,10 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
         return records;
     }
 
+    Object declaredTopics() {
+        return metrics.metric(metrics.metricName("topics", "plugins")).metricValue();
+    }
+
     boolean isCaughtUp() {
         return metrics.metric(metrics.metricName("caught-up", "plugins"))
                 .metricValue()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -36,6 +37,7 @@ public final class JdbcSourceTask extends SourceTask {
     private final BatchQueue queue = new BatchQueue();
     private volatile @Nullable Thread reader;
     private volatile @Nullable Session session;
+    private volatile Supplier<String> topics = () -> "";
 
     @Override
     public String version() {
@@ -45,11 +47,11 @@ public final class JdbcSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
-        registerMetric();
+        registerMetrics();
         reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config));
     }
 
-    private void registerMetric() {
+    private void registerMetrics() {
         try {
             PluginMetrics metrics = context.pluginMetrics();
             if (metrics != null) {
@@ -57,6 +59,9 @@ public final class JdbcSourceTask extends SourceTask {
                         metrics.metricName(
                                 "caught-up", "1 when all tables are read to their end, else 0.", new LinkedHashMap<>()),
                         (Gauge<Integer>) (config, nowMs) -> queue.isCaughtUp() ? 1 : 0);
+                metrics.addMetric(
+                        metrics.metricName("topics", "The topics of the tables, with commas.", new LinkedHashMap<>()),
+                        (Gauge<String>) (config, nowMs) -> topics.get());
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
@@ -82,8 +87,9 @@ public final class JdbcSourceTask extends SourceTask {
             session = relations.session();
             ScanFactory factory =
                     new ScanFactory(config, relations, heap, context.offsetStorageReader(), queue::put, clock);
-            ScanScheduler scheduler =
-                    new ScanScheduler(config, database, new TableDiscovery(config, relations, factory), clock);
+            TableDiscovery discovery = new TableDiscovery(config, relations, factory);
+            topics = discovery::topics;
+            ScanScheduler scheduler = new ScanScheduler(config, database, discovery, clock);
             long pauseMs = 0;
             while (!queue.awaitClose(pauseMs)) {
                 pauseMs = scheduler.step();

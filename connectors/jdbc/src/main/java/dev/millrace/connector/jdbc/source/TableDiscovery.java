@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
@@ -34,6 +35,7 @@ final class TableDiscovery {
     private final Map<@Nullable QualifiedName, Source> sources = new LinkedHashMap<>();
 
     private List<Source> ordered = List.of();
+    private volatile String topics = "";
     private boolean started;
 
     TableDiscovery(SourceConfig config, Relations relations, ScanFactory factory) {
@@ -45,6 +47,11 @@ final class TableDiscovery {
     /** Returns the sources, parents before their children. */
     List<Source> sources() {
         return ordered;
+    }
+
+    /** Returns the topics of the sources, also of empty ones, separated by commas. Any thread. */
+    String topics() {
+        return topics;
     }
 
     /** Adds new tables and removes dropped ones. The first search refuses settings with which no table can be read. */
@@ -61,6 +68,9 @@ final class TableDiscovery {
             sources.put(null, open(null));
         }
         ordered = Source.parentsFirst(sources.values());
+        topics = sources.keySet().stream()
+                .map(table -> config.topics.of(table == null ? null : table.name()))
+                .collect(Collectors.joining(","));
         started = true;
     }
 
