@@ -4,6 +4,7 @@ import dev.millrace.connect.plan.TaskId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -36,6 +37,9 @@ final class SinkOffsets {
 
     /** The known offsets of the consumer group. */
     private final Map<TopicPartition, Long> committed = new HashMap<>();
+
+    /** The partitions whose offset in {@link #committed} is the connector's, and not the group's. */
+    private final Set<TopicPartition> keptByConnector = new HashSet<>();
 
     private final Map<TopicPartition, Long> safe = new HashMap<>();
 
@@ -77,6 +81,7 @@ final class SinkOffsets {
         read.keySet().removeAll(partitions);
         delivered.keySet().removeAll(partitions);
         committed.keySet().removeAll(partitions);
+        keptByConnector.removeAll(partitions);
         safe.keySet().removeAll(partitions);
     }
 
@@ -179,6 +184,7 @@ final class SinkOffsets {
     void keptByConnector(Collection<TopicPartition> partitions) {
         // The records are not safe: a connector also returns no offsets while its first writes are under way.
         delivered(partitions).forEach((partition, upTo) -> committed.put(partition, upTo.offset()));
+        keptByConnector.addAll(partitions);
     }
 
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
@@ -230,7 +236,8 @@ final class SinkOffsets {
                         id,
                         partition,
                         offset.offset());
-            } else if (offset.offset() != committed.getOrDefault(partition, -1L)) {
+            } else if (offset.offset() != committed.getOrDefault(partition, -1L)
+                    || keptByConnector.contains(partition)) {
                 committable.put(partition, dead.annotate(partition, offset));
             }
         });
@@ -238,6 +245,7 @@ final class SinkOffsets {
     }
 
     private void noteCommitted(TopicPartition partition, OffsetAndMetadata offset) {
+        keptByConnector.remove(partition);
         committed.computeIfPresent(partition, (p, before) -> offset.offset());
         // The connector may have moved back during the commit.
         delivered.computeIfPresent(partition, (p, upTo) -> {

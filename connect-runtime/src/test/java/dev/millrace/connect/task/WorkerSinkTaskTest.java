@@ -266,6 +266,21 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void commits_for_a_connector_that_had_no_offsets_before_its_flush() {
+            start();
+            arrive("1");
+            task.safe = Map.of();
+            step();
+            stepAfter(600);
+
+            task.safe = null;
+            flushAt(1);
+            step();
+
+            assertThat(committed()).isEqualTo(1);
+        }
+
+        @Test
         void waits_for_the_partitions_of_other_tasks() {
             start();
             counters.ledger().flushAt(Map.of(LINES_0, 0L, LINES_1, 1L));
