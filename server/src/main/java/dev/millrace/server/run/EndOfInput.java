@@ -1,5 +1,6 @@
 package dev.millrace.server.run;
 
+import dev.millrace.connect.worker.answer.WorkerProgress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class EndOfInput {
      */
     record End(Set<String> topics, List<Subscriber> counted) {}
 
-    private record Look(Map<Subscriber, Backlog.Snapshot> groups, List<Account> accounts) {}
+    private record Look(Map<Subscriber, Backlog.Snapshot> groups, List<WorkerProgress.Counts> counts) {}
 
     /** @param flushAt has a sink of this process flush at these ends, and returns whether it has */
     EndOfInput(List<Subscriber> subscribers, Backlog backlog, BiPredicate<String, Map<TopicPartition, Long>> flushAt) {
@@ -68,7 +69,11 @@ final class EndOfInput {
         if (!jobsStandStill(topics, groups) || !sinksAreThrough(topics, progress, groups)) {
             return Optional.empty();
         }
-        lastLook = new Look(groups, progress.accounts());
+        lastLook = new Look(
+                groups,
+                progress.worker().connectors().stream()
+                        .map(WorkerProgress.Connector::counts)
+                        .toList());
         if (!lastLook.equals(before)) {
             return Optional.empty();
         }
