@@ -477,6 +477,7 @@ public final class BrokerConfig {
         }
         unused.removeAll(List.of(OperatorPolicies.CREATE_TOPIC_POLICY, OperatorPolicies.ALTER_CONFIG_POLICY));
         notices.addAll(settings.pluginNotices());
+        notices.addAll(settings.ignoredNotices());
         for (String name : unused) {
             notices.add("Setting " + name + " has no effect: Millrace does not use this Apache Kafka setting");
         }

@@ -216,6 +216,25 @@ class BrokerConfigTest {
         assertThat(topics.get(1).configs()).containsEntry("min.insync.replicas", "2");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "file.delete.delay.ms | it is a topic setting; to set the default for all topics, use log.segment.delete.delay.ms",
+                "retention.ms | it is a topic setting; to set the default for all topics, use log.retention.ms",
+                "remote.storage.enable | it is a topic setting; set it on a topic",
+                "consumer.session.timeout.ms | it is a group setting; set it on a group",
+                "leader.replication.throttled.rate | it is a dynamic setting; set it on the running broker",
+                "inter.broker.protocol.version | Apache Kafka 4.0 has removed it",
+                "zookeeper.connection.timeout.ms | Apache Kafka 4.0 has removed it",
+            })
+    void reports_a_name_that_Kafka_ignores_in_its_file(String name, String reason) {
+        BrokerConfig config = BrokerConfig.parse(Map.of(name, "3"));
+
+        assertThat(config.notices()).containsExactly("Setting " + name + " has no effect: " + reason);
+        assertThat(config.all()).doesNotContainKey(name);
+    }
+
     @Test
     void accepts_settings_with_a_listener_prefix() {
         assertThat(BrokerConfig.parse(Map.of("listener.name.external.ssl.keystore.location", "/k"))
@@ -231,7 +250,6 @@ class BrokerConfigTest {
                 "num.partition=3 | Unknown setting num.partition. Did you mean num.partitions?",
                 "frobnicate.the.whole.thing=3 | Unknown setting frobnicate.the.whole.thing: remove it, or correct its name",
                 "log.retentoin.ms=3 | Unknown setting log.retentoin.ms. Did you mean log.retention.ms?",
-                "retention.ms=3 | retention.ms is a topic setting; to set the default for all topics, use log.retention.ms",
                 "group.consumer.session.timeout.ms=1000 | group.consumer.session.timeout.ms=1000: expected group.consumer.min.session.timeout.ms=45000 to group.consumer.max.session.timeout.ms=60000",
                 "group.consumer.min.session.timeout.ms=1;group.consumer.session.timeout.ms=5000 | group.consumer.heartbeat.interval.ms=5000: expected less than group.consumer.session.timeout.ms=5000",
                 "group.consumer.assignors=best | group.consumer.assignors=best: expected some of uniform and range; others can't be plugged in",

@@ -29,6 +29,7 @@ public final class Settings {
     private final Map<String, String> defaults;
     private final Set<String> read = new HashSet<>();
     private final Set<String> unknown = new TreeSet<>();
+    private final Map<String, String> ignored = new TreeMap<>();
 
     /**
      * Checks the configured settings.
@@ -36,7 +37,7 @@ public final class Settings {
      * @param configured as in server.properties
      * @param defaults those that differ from Kafka's
      * @throws ConfigException for an invalid value, with the expected ones; or for an unknown key, with the nearest
-     *     match, unless it may belong to a plugin
+     *     match, unless it may belong to a plugin or is one of the {@link IgnoredSettings}
      */
     public Settings(Map<String, String> configured, Map<String, String> defaults) {
         this.defaults = defaults;
@@ -48,7 +49,12 @@ public final class Settings {
                 } else if (PLUGINS.stream().anyMatch(configured::containsKey)) {
                     unknown.add(name);
                 } else {
-                    throw unknown(name);
+                    String reason = IgnoredSettings.reason(name);
+                    if (reason == null) {
+                        throw unknown(name);
+                    }
+                    ignored.put(name, reason);
+                    return;
                 }
             }
             this.configured.put(name, value.strip());
@@ -66,12 +72,14 @@ public final class Settings {
                 .toList();
     }
 
+    /** Returns a notice for each configured name that is no broker setting, and that Kafka ignores too. */
+    public List<String> ignoredNotices() {
+        return ignored.entrySet().stream()
+                .map(setting -> "Setting " + setting.getKey() + " has no effect: " + setting.getValue())
+                .toList();
+    }
+
     private static ConfigException unknown(String name) {
-        ConfigKey ofTopic = KnownConfigs.topic().get(name);
-        if (ofTopic != null && !ofTopic.synonyms().isEmpty()) {
-            return new ConfigException(name + " is a topic setting; to set the default for all topics, use "
-                    + ofTopic.synonyms().get(0));
-        }
         return new ConfigException("Unknown setting " + name
                 + NearestName.of(name, KnownConfigs.broker().keySet())
                         .map(near -> ". Did you mean " + near + "?")
