@@ -4,6 +4,7 @@ import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.DslFrontEnd;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -50,6 +50,9 @@ public final class StreamsApplication implements AutoCloseable {
     sealed interface Event {
         record StatusChanged() implements Event {}
 
+        /** A thread has stopped running. It may run again by the time that the supervisor looks. */
+        record Rebalancing() implements Event {}
+
         record ThreadEnded(StreamThread thread, @Nullable Throwable failure) implements Event {}
 
         record CloseRequested() implements Event {}
@@ -66,6 +69,7 @@ public final class StreamsApplication implements AutoCloseable {
     public StreamsApplication(Topology topology, Map<String, ?> config) {
         this.settings = Settings.parse(config);
         var topics = new InternalTopics(settings.applicationId(), topology.plan());
+        Clients.check(settings);
         Engine.check(settings, topics);
         this.supervisor = new Supervisor(settings, new DslFrontEnd(settings, topics));
     }
@@ -99,11 +103,11 @@ public final class StreamsApplication implements AutoCloseable {
     /**
      * Starts the application and returns at once. The state shows the progress.
      *
-     * @throws StreamsException if the state directory can't be used
+     * @throws StreamsException if the topology has stores and the state directory can't be used
      */
     public synchronized void start() {
         requireNotStarted();
-        ProcessIdentity identity = ProcessIdentity.take(settings.stateDir(), settings.applicationId());
+        ProcessIdentity identity = supervisor.takeIdentity();
         supervising = new Thread(() -> supervisor.run(identity), settings.applicationId() + "-supervisor");
         supervising.start();
     }
@@ -141,14 +145,14 @@ public final class StreamsApplication implements AutoCloseable {
         return supervisor.paused.get();
     }
 
-    /** Starts a further stream thread in the background, and returns its name. */
+    /** Starts a further stream thread, and returns its name. While the application waits for its topics, the thread starts with the others. */
     public String addThread() {
-        return StreamThread.name(settings, supervisor.resize(1) + 1);
+        return StreamThread.name(settings, supervisor.addThread());
     }
 
     /** Ends the newest stream thread in the background, and returns its name; none if there is no thread. */
     public Optional<String> removeThread() {
-        int number = supervisor.resize(-1);
+        int number = supervisor.removeThread();
         return number == 0 ? Optional.empty() : Optional.of(StreamThread.name(settings, number));
     }
 
@@ -226,12 +230,15 @@ public final class StreamsApplication implements AutoCloseable {
                 return true;
             }
         }
+        if (state().ended()) {
+            return true; // The listener may still run: it may have called System.exit, which waits for this hook.
+        }
         supervisor.requestClose();
         if (running == Thread.currentThread()) {
             return false; // A listener or handler can't wait for its own end.
         }
         try {
-            if (supervisor.ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (supervisor.awaitEnd(timeout)) {
                 return true;
             }
         } catch (InterruptedException e) {

@@ -1,7 +1,11 @@
 package dev.millrace.streams;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.StreamsApplication.Event;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.errors.MissingTopicException;
+import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.runtime.Backoff;
 import dev.millrace.streams.runtime.Engine;
@@ -10,14 +14,13 @@ import dev.millrace.streams.runtime.ProcessIdentity;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.TickingClock;
 import dev.millrace.streams.runtime.TopicSetup;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
@@ -33,11 +36,13 @@ final class Supervisor implements StreamThread.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamsApplication.class);
 
+    /** The longest time that a close waits for the listener of the final state, which may wait for the close in turn. */
+    private static final long LISTENER_WAIT_MS = 5_000;
+
     final Counters counters = new Counters();
     final AtomicLong threadsReplaced = new AtomicLong();
     final Map<Integer, StreamThread> threads = new ConcurrentHashMap<>();
     final AtomicBoolean paused = new AtomicBoolean();
-    final CountDownLatch ended = new CountDownLatch(1);
 
     StateListener stateListener = (newState, oldState) -> {};
     UncaughtExceptionHandler exceptionHandler = UncaughtExceptionHandler.DEFAULT;
@@ -47,28 +52,69 @@ final class Supervisor implements StreamThread.Listener {
 
     private final Settings settings;
     private final FrontEnd frontEnd;
-    private final AtomicInteger threadsWanted;
-    private final Map<Integer, Thread> workers = new HashMap<>();
+    private final Map<Integer, Thread> workers = new ConcurrentHashMap<>();
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final CountDownLatch closeRequested = new CountDownLatch(1);
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private final Backoff backoff = new Backoff();
+
+    // Guarded by this, as is the start of a thread, so that none starts after a request to close.
+    private int threadsWanted;
+    private boolean threadsMayStart;
 
     Supervisor(Settings settings, FrontEnd frontEnd) {
         this.settings = settings;
         this.frontEnd = frontEnd;
-        this.threadsWanted = new AtomicInteger(settings.threads());
+        this.threadsWanted = settings.threads();
     }
 
-    /** Changes the number of threads, and returns the number before. */
-    int resize(int difference) {
-        int before = threadsWanted.getAndUpdate(count -> Math.max(0, count + difference));
+    ProcessIdentity takeIdentity() {
+        try {
+            return ProcessIdentity.take(settings.stateDir(), settings.applicationId());
+        } catch (StreamsException e) {
+            if (frontEnd.hasPersistentStores()) {
+                throw e;
+            }
+            LOG.warn("A restart after a crash will wait for the session's timeout. {}", e.getMessage());
+            return ProcessIdentity.temporary();
+        }
+    }
+
+    /** Returns the number of the new thread. */
+    synchronized int addThread() {
+        if (threadsMayStart) {
+            startThread(threadsWanted + 1);
+        }
         events.add(new Event.StatusChanged());
-        return before;
+        return ++threadsWanted;
     }
 
-    void requestClose() {
+    /** Returns the number of the thread that ends, or 0 if there is none. */
+    synchronized int removeThread() {
+        StreamThread thread = threads.get(threadsWanted);
+        if (thread != null) {
+            thread.leaveForGood();
+            thread.close();
+        }
+        return threadsWanted == 0 ? 0 : threadsWanted--;
+    }
+
+    synchronized void requestClose() {
         closeRequested.countDown();
         events.add(new Event.CloseRequested());
+    }
+
+    /** Returns whether the application has reached its final state within the time. */
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
+        long timeoutMs = timeout.toMillis();
+        if (!stopped.await(timeoutMs, TimeUnit.MILLISECONDS)) {
+            return false;
+        }
+        if (!ended.await(Math.min(timeoutMs, LISTENER_WAIT_MS), TimeUnit.MILLISECONDS)) {
+            LOG.info("The state listener has not returned yet: application={}", settings.applicationId());
+        }
+        return true;
     }
 
     /** Ends the application with an error. The first one counts. */
@@ -80,14 +126,14 @@ final class Supervisor implements StreamThread.Listener {
     private synchronized void recordFailure(Throwable cause) {
         if (failure == null) {
             failure = cause;
-            LOG.error("Application stops: application={} error={}", settings.applicationId(), cause.getMessage());
-            LOG.debug("Cause", cause);
+            LOG.error(
+                    "Application stops: application={} error={}", settings.applicationId(), cause.getMessage(), cause);
         }
     }
 
     @Override
     public void onStatus(StreamThread thread) {
-        events.add(new Event.StatusChanged());
+        events.add(thread.status().allRunning() ? new Event.StatusChanged() : new Event.Rebalancing());
     }
 
     @Override
@@ -114,6 +160,7 @@ final class Supervisor implements StreamThread.Listener {
         } catch (RuntimeException | LinkageError e) {
             fail(e);
         } finally {
+            requestClose();
             threads.values().forEach(StreamThread::close);
             workers.values().forEach(Thread::interrupt);
             try {
@@ -127,8 +174,21 @@ final class Supervisor implements StreamThread.Listener {
     /** Returns {@link TopicSetup#renamed}, or null if the application is closed meanwhile. */
     private @Nullable Map<String, String> setUpTopics(Engine made) throws InterruptedException {
         try (Admin admin = made.clients().admin()) {
-            var setup = new TopicSetup(made, admin, this::closing);
-            return setup.run() ? setup.renamed() : null;
+            while (true) {
+                var setup = new TopicSetup(made, admin, this::closing);
+                try {
+                    return setup.run() ? setup.renamed() : null;
+                } catch (MissingTopicException e) {
+                    // Applications wait for their input by having the handler replace the thread.
+                    if (exceptionHandler.handle(e) != UncaughtExceptionHandler.Response.REPLACE_THREAD) {
+                        throw e;
+                    }
+                    LOG.warn("The start is tried again. {}", e.getMessage());
+                    if (closeRequested.await(backoff.nextMs(), TimeUnit.MILLISECONDS)) {
+                        return null;
+                    }
+                }
+            }
         }
     }
 
@@ -144,16 +204,19 @@ final class Supervisor implements StreamThread.Listener {
                     return;
                 }
             } else {
-                adjustThreads(made);
+                startThreads();
                 boolean allRunning = failure == null
                         && threads.values().stream()
                                 .allMatch(thread -> thread.status().allRunning());
                 become(allRunning ? ApplicationState.RUNNING : ApplicationState.REBALANCING);
             }
-            if (events.take() instanceof Event.ThreadEnded over) {
+            Event event = events.take();
+            if (event instanceof Event.Rebalancing && !closing()) {
+                become(ApplicationState.REBALANCING);
+            } else if (event instanceof Event.ThreadEnded over) {
                 int number = over.thread().number();
-                workers.remove(number);
                 threads.remove(number);
+                workers.remove(number);
                 if (over.failure() != null && !closing()) {
                     onFailure(made, number, over.failure());
                 }
@@ -161,17 +224,21 @@ final class Supervisor implements StreamThread.Listener {
         }
     }
 
-    private void adjustThreads(Engine made) {
-        int wanted = threadsWanted.get();
-        threads.values().stream().filter(thread -> thread.number() > wanted).forEach(StreamThread::close);
-        for (int number = 1; number <= wanted; number++) {
-            if (!workers.containsKey(number)) {
-                var thread = new StreamThread(made, number, this);
-                var worker = new Thread(thread, StreamThread.name(settings, number));
-                threads.put(number, thread);
-                workers.put(number, worker);
-                worker.start();
-            }
+    private synchronized void startThreads() {
+        threadsMayStart = true;
+        for (int number = 1; number <= threadsWanted; number++) {
+            startThread(number);
+        }
+    }
+
+    /** Starts a thread, unless one with this number has not ended yet. */
+    private void startThread(int number) {
+        if (!closing() && !workers.containsKey(number)) {
+            var thread = new StreamThread(requireNonNull(engine), number, this);
+            var worker = new Thread(thread, StreamThread.name(settings, number));
+            threads.put(number, thread);
+            workers.put(number, worker);
+            worker.start();
         }
     }
 
@@ -211,6 +278,9 @@ final class Supervisor implements StreamThread.Listener {
         ApplicationState before = state;
         if (before != next) {
             state = next;
+            if (next.ended()) {
+                stopped.countDown();
+            }
             LOG.info("Application state: application={} from={} to={}", settings.applicationId(), before, next);
             stateListener.onChange(next, before);
         }

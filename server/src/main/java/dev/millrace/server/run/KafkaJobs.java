@@ -2,6 +2,7 @@ package dev.millrace.server.run;
 
 import dev.millrace.server.UserError;
 import dev.millrace.streams.JobContext;
+import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.streams.kafka.MillraceStreams;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class KafkaJobs {
     static JobHost.Application create(KafkaJob job, JobContext context, Map<String, Object> settings) {
         var config = new Properties();
         config.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, COMMIT_INTERVAL_MS);
+        config.put(Settings.INPUT_TOPICS_WAIT_MS, -1); // A job starts before the sources that create its input.
         config.putAll(settings);
         try {
             var streams = new MillraceStreams(job.build(context, config), config);

@@ -104,6 +104,7 @@ public record Settings(
     public static final String DEAD_LETTER_TOPIC = "errors.dead.letter.queue.topic.name";
     public static final String TOPICS_KEEP = "internal.topics.keep";
     public static final String TOPICS_DISCARD = "internal.topics.discard";
+    public static final String INPUT_TOPICS_WAIT_MS = "input.topics.wait.ms";
     static final String POLL_MS = "poll.ms";
     static final String TASK_TIMEOUT_MS = "task.timeout.ms";
     static final String BUFFERED_RECORDS = "buffered.records.per.partition";
@@ -243,7 +244,13 @@ public record Settings(
                     300_000L,
                     Range.atLeast(0),
                     Importance.MEDIUM,
-                    "Longest wait for missing input topics at the start, in milliseconds.")
+                    "Longest wait for the brokers at the start, in milliseconds.")
+            .define(
+                    INPUT_TOPICS_WAIT_MS,
+                    ConfigDef.Type.LONG,
+                    -1L,
+                    Importance.MEDIUM,
+                    "Longest wait for missing input topics, at the start or later, in milliseconds; -1 for `task.timeout.ms`.")
             .define(
                     BUFFERED_RECORDS,
                     ConfigDef.Type.INT,
@@ -313,6 +320,13 @@ public record Settings(
     /** Returns how long a task waits for an empty partition of which the broker has no more records. */
     public long taskIdleMsMax() {
         return Long.parseLong(given.getOrDefault(MAX_TASK_IDLE_MS, 0).toString().trim());
+    }
+
+    /** Returns how long the application waits for missing input topics. */
+    public long inputTopicsWaitMs() {
+        long waitMs = (Long) ConfigDef.parseType(
+                INPUT_TOPICS_WAIT_MS, given.getOrDefault(INPUT_TOPICS_WAIT_MS, -1L), ConfigDef.Type.LONG);
+        return waitMs < 0 ? taskTimeoutMs : waitMs;
     }
 
     /** Returns the settings for internal topics, which have the prefix {@code topic.}. */

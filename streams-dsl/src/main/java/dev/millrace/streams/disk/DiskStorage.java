@@ -32,15 +32,14 @@ public final class DiskStorage implements TableStorage {
 
     private final Path folder;
     private final MemoryBudget budget;
-    /** Null for a table that ends with its task. */
-    private final @Nullable TaskId task;
+    private final TaskId task;
 
     private TableStorage rows = new MemoryStorage();
     private @Nullable Checkpoint checkpoint;
     private long snapshotBytes;
     private volatile @Nullable String closedBecause;
 
-    DiskStorage(Path folder, MemoryBudget budget, @Nullable TaskId task) {
+    DiskStorage(Path folder, MemoryBudget budget, TaskId task) {
         this.folder = folder;
         this.budget = budget;
         this.task = task;
@@ -66,7 +65,7 @@ public final class DiskStorage implements TableStorage {
             }
         } catch (IOException | StorageFailure e) {
             LOG.warn(
-                    "Local state is damaged and is rebuilt from its changelog: folder={} cause={}",
+                    "Local state is damaged and is rebuilt from its changelog, if it has one: folder={} cause={}",
                     folder,
                     e.getMessage());
             clear();
@@ -121,9 +120,7 @@ public final class DiskStorage implements TableStorage {
                 rows.write(changes, floor, next);
             }
             checkpoint = next;
-            if (task != null) {
-                new TaskHint(task, next.offset()).write(folder);
-            }
+            new TaskHint(task, next.offset()).write(folder);
         } catch (IOException | StorageFailure e) {
             if (e instanceof StorageFailure failure && failure.corruption) {
                 throw damaged(failure);
@@ -146,7 +143,7 @@ public final class DiskStorage implements TableStorage {
         account(small.packedRows().length);
         if (snapshotBytes > SNAPSHOT_BYTES_MAX || !budget.snapshotsFit()) {
             moveToRocks(small);
-        } else if (task != null) {
+        } else {
             SnapshotFile.write(folder.resolve(SNAPSHOT), small.packedRows(), next);
         }
     }
@@ -206,9 +203,6 @@ public final class DiskStorage implements TableStorage {
         if (isOpen()) {
             release();
             closedBecause = reason;
-            if (task == null) {
-                StateDirectory.delete(folder);
-            }
         }
     }
 

@@ -3,13 +3,14 @@ package dev.millrace.streams.disk;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.TaskId;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +26,14 @@ public final class StateDirectory {
     private final MemoryBudget budget;
     private final Map<Path, DiskStorage> users = new HashMap<>();
     private final Map<Path, Long> unusedSinceMs = new HashMap<>();
-    private final AtomicLong scratchTables = new AtomicLong();
 
     /** Takes over the folder from the previous run. */
     public StateDirectory(Path root, MemoryBudget budget) {
         this.root = root;
         this.budget = budget;
-        delete(scratch(root));
+        if (Files.exists(scratch(root))) {
+            delete(scratch(root));
+        }
         if (tableFolders().stream().anyMatch(folder -> Files.exists(folder.resolve(DiskStorage.ROCKSDB)))) {
             // Overlaps with joining the group. The first table that needs the library reports a failure.
             var loader = new Thread(RocksOptions::loadLibrary, "rocksdb-loader");
@@ -66,9 +68,9 @@ public final class StateDirectory {
         return users.put(folder, storage);
     }
 
-    /** Opens an empty table that is deleted when it closes. */
-    public DiskStorage openScratch() {
-        return new DiskStorage(scratch(root).resolve("table-" + scratchTables.incrementAndGet()), budget, null);
+    /** Opens the table of a store without a changelog. No topic has a tilde in its name. */
+    public DiskStorage openUnlogged(String store, TaskId task) {
+        return open(URLEncoder.encode(store, StandardCharsets.UTF_8) + "~unlogged", task);
     }
 
     /** Returns the tasks that have state here, each with the sum of its tables' offsets. */

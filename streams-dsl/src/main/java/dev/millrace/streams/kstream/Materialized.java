@@ -48,7 +48,7 @@ public record Materialized<K, V>(
         return new Materialized<>(storeName, keySerde, valueSerde, true, changelogTopicConfig, cached);
     }
 
-    /** Disables the changelog: the state is lost with the process, and starts empty when the task moves. */
+    /** Disables the changelog: the state is only in {@code state.dir}, and does not follow a task that moves. */
     public Materialized<K, V> withLoggingDisabled() {
         return new Materialized<>(storeName, keySerde, valueSerde, false, Map.of(), cached);
     }

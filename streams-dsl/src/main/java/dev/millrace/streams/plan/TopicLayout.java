@@ -12,7 +12,7 @@ public interface TopicLayout {
     /** An internal topic, with the settings that the user's general ones must not override. */
     record InternalTopic(String name, int partitions, Map<String, String> config) {}
 
-    /** Returns the input topics that must exist before the application starts. */
+    /** Returns the input topics that must exist while the application runs. */
     Set<String> externalInputs();
 
     /** Returns patterns of further input topics, which may come and go. */
@@ -37,10 +37,10 @@ public interface TopicLayout {
     }
 
     /**
-     * Returns the repartition and changelog topics.
+     * Returns the repartition and changelog topics, except those behind a pattern that matches no topic yet.
      *
      * @param inputPartitions the number of partitions of each external input, including those that match a pattern
-     * @throws dev.millrace.streams.errors.TopologyException if topics that must be co-partitioned are not
+     * @throws dev.millrace.streams.errors.TopologyException if topics that must be co-partitioned are not, or if a topic matches two patterns
      */
     List<InternalTopic> internalTopics(Map<String, Integer> inputPartitions);
 }

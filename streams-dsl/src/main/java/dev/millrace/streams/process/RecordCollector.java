@@ -30,9 +30,10 @@ public interface RecordCollector {
             @Nullable Headers headers);
 
     /**
-     * Sends a record whose refusal, as for its size, the caller handles. With exactly-once, a refusal fails the task in any case.
+     * Sends a record whose refusal, as for its size or by a timeout, the caller handles. With exactly-once, a refusal fails the task in any case.
      *
-     * @param onRefusal runs on the task's thread before the next commit, and returns to drop the record
+     * @param onRefusal runs on the task's thread before the next commit. It returns to drop the record, or throws a {@link
+     *     dev.millrace.streams.errors.DeliveryException} to have the task repeat its uncommitted work
      */
     default void send(ProducerRecord<byte[], byte[]> record, Consumer<Exception> onRefusal) {
         send(

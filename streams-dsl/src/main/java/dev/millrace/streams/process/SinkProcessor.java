@@ -36,6 +36,6 @@ final class SinkProcessor extends Processor {
             context.serializationFailed(serdes.value(), value, e);
             return;
         }
-        context.collector.send(topic, RecordCollector.BY_KEY, keyBytes, valueBytes, timestampMs, context.headers());
+        context.write(topic, keyBytes, valueBytes, timestampMs);
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
@@ -7,6 +8,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,25 @@ final class TaskContext {
             return null;
         }
         return current.headers();
+    }
+
+    /** Sends a record of a sink. Only these may be left out: a refused change of a store or dead letter fails the task. */
+    void write(String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs) {
+        if (policy.production() == FailureResponse.FAIL) {
+            collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers());
+            return;
+        }
+        ConsumerRecord<byte[], byte[]> origin = record;
+        collector.send(
+                new ProducerRecord<>(topic, null, timestampMs, key, value, headers()),
+                refusal -> onRefusal(origin, topic, refusal));
+    }
+
+    private void onRefusal(@Nullable ConsumerRecord<byte[], byte[]> origin, String topic, Exception refusal) {
+        if (refusal instanceof RetriableException) {
+            throw new DeliveryException("A record was not delivered to " + topic + ": " + refusal, refusal);
+        }
+        leaveOut(origin, failure("A record can't be written to " + topic, origin, refusal), refusal);
     }
 
     void droppedLate() {
@@ -121,29 +143,31 @@ final class TaskContext {
     }
 
     private void respond(FailureResponse response, String what, String remedy, RuntimeException cause) {
-        String message = what + ", " + position() + ": " + cause;
+        String message = failure(what, record, cause);
         if (response == FailureResponse.FAIL) {
             throw new RecordFailedException(message + ". " + remedy, cause);
         }
+        leaveOut(record, message, cause);
+    }
+
+    private void leaveOut(@Nullable ConsumerRecord<byte[], byte[]> origin, String message, Exception cause) {
         counters.failed.increment();
         drops.failed++;
         drops.lastFailure = message;
         LOG.debug("Record left out: {}", message, cause);
-        ConsumerRecord<byte[], byte[]> current = record;
-        if (policy.deadLetterTopic() != null && current != null) {
-            bury(policy.deadLetterTopic(), current, cause);
+        if (policy.deadLetterTopic() != null && origin != null) {
+            bury(policy.deadLetterTopic(), origin, cause);
         }
     }
 
-    private String position() {
-        ConsumerRecord<byte[], byte[]> current = record;
-        if (current == null) {
-            return "task=" + taskId + " while its stores were flushed";
-        }
-        return "topic=" + current.topic() + " partition=" + current.partition() + " offset=" + current.offset();
+    private String failure(String what, @Nullable ConsumerRecord<byte[], byte[]> origin, Exception cause) {
+        String position = origin == null
+                ? "task=" + taskId + " while its stores were flushed"
+                : "topic=" + origin.topic() + " partition=" + origin.partition() + " offset=" + origin.offset();
+        return what + ", " + position + ": " + cause;
     }
 
-    private void bury(String topic, ConsumerRecord<byte[], byte[]> current, RuntimeException cause) {
+    private void bury(String topic, ConsumerRecord<byte[], byte[]> current, Exception cause) {
         var headers = new RecordHeaders(current.headers());
         header(headers, "exception", cause.getClass().getName());
         header(headers, "message", String.valueOf(cause.getMessage()));
@@ -165,7 +189,7 @@ final class TaskContext {
         headers.add(HEADER_PREFIX + name, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String stackTrace(RuntimeException cause) {
+    private static String stackTrace(Exception cause) {
         var text = new StringWriter();
         cause.printStackTrace(new PrintWriter(text));
         return text.toString();

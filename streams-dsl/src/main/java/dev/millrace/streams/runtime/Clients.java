@@ -4,6 +4,7 @@ import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -15,6 +16,8 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -39,6 +42,13 @@ public final class Clients {
     /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
     private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
 
+    private static final Map<String, Object> SERIALIZERS = Map.of(
+            ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
+            ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
+    private static final Map<String, Object> DESERIALIZERS = Map.of(
+            ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class,
+            ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+
     final GroupView group;
     private final Settings settings;
     private final TopicLayout topics;
@@ -54,8 +64,28 @@ public final class Clients {
         this.processId = processId;
     }
 
+    /**
+     * Checks each of the user's settings for clients, without creating one.
+     *
+     * @throws org.apache.kafka.common.config.ConfigException naming the setting
+     */
+    public static void check(Settings settings) {
+        check(settings, AdminClientConfig.configDef(), KnownKeys.ADMIN_PREFIX);
+        check(settings, ProducerConfig.configDef(), KnownKeys.PRODUCER_PREFIX);
+        for (String prefix : List.of(KnownKeys.MAIN_CONSUMER_PREFIX, KnownKeys.RESTORE_CONSUMER_PREFIX)) {
+            check(settings, ConsumerConfig.configDef(), KnownKeys.CONSUMER_PREFIX, prefix);
+        }
+    }
+
+    private static void check(Settings settings, ConfigDef definition, String... prefixes) {
+        Map<String, Object> config = given(settings, definition.names(), prefixes);
+        config.putAll(SERIALIZERS);
+        config.putAll(DESERIALIZERS);
+        var unused = new AbstractConfig(definition, config, false);
+    }
+
     public Admin admin() {
-        Map<String, Object> config = given(AdminClientConfig.configNames(), KnownKeys.ADMIN_PREFIX);
+        Map<String, Object> config = given(settings, AdminClientConfig.configNames(), KnownKeys.ADMIN_PREFIX);
         config.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId("admin"));
         return supplier.admin(config);
     }
@@ -63,7 +93,7 @@ public final class Clients {
     Consumer<byte[], byte[]> mainConsumer(int thread, Membership membership) {
         Map<String, Object> config = consumer(KnownKeys.MAIN_CONSUMER_PREFIX);
         config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS_MAX);
-        config.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // OffsetReset applies the policy of each topic.
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(thread + "-consumer"));
         config.put(ConsumerConfig.GROUP_ID_CONFIG, settings.applicationId());
         config.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
@@ -76,9 +106,14 @@ public final class Clients {
         return supplier.mainConsumer(config);
     }
 
-    /** Returns how a main consumer closes: it leaves the group, unless the user has asked for static membership. */
-    CloseOptions mainConsumerClosing() {
-        boolean stays = consumer(KnownKeys.MAIN_CONSUMER_PREFIX).get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG) != null;
+    /**
+     * Returns how a main consumer closes: it leaves the group, unless the user has asked for static membership.
+     *
+     * @param forGood whether a static member leaves too, since it does not come back
+     */
+    CloseOptions mainConsumerClosing(boolean forGood) {
+        boolean stays = !forGood
+                && consumer(KnownKeys.MAIN_CONSUMER_PREFIX).get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG) != null;
         return CloseOptions.groupMembershipOperation(
                 stays
                         ? CloseOptions.GroupMembershipOperation.DEFAULT
@@ -93,7 +128,7 @@ public final class Clients {
                 : Long.parseLong(String.valueOf(given).trim());
     }
 
-    /** Returns where a topic without a committed offset is read from. No record of a repartition topic may be lost. */
+    /** Returns where a topic without a valid offset is read from. No record of a repartition topic may be lost. */
     String offsetReset(String topic) {
         String own = topics.repartitionTopics().contains(topic) ? "earliest" : topics.offsetReset(topic);
         return own != null
@@ -116,35 +151,26 @@ public final class Clients {
 
     /** Returns a producer for single records outside any transaction. */
     Producer<byte[], byte[]> plainProducer() {
-        Map<String, Object> config = given(ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
+        Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
         config.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
-        config.putAll(Map.of(
-                ProducerConfig.CLIENT_ID_CONFIG,
-                clientId("setup-producer"),
-                ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG,
-                ByteArraySerializer.class,
-                ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG,
-                ByteArraySerializer.class,
-                ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                false,
-                ProducerConfig.ACKS_CONFIG,
-                "all",
-                ProducerConfig.LINGER_MS_CONFIG,
-                0));
+        config.putAll(SERIALIZERS);
+        config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId("setup-producer"));
+        config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
+        config.put(ProducerConfig.ACKS_CONFIG, "all");
+        config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         return supplier.producer(config);
     }
 
     Producer<byte[], byte[]> producer(int thread) {
-        Map<String, Object> config = given(ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
+        Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
         config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(thread + "-producer"));
-        config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
-        config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
-        config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        config.put(ProducerConfig.ACKS_CONFIG, "all");
+        config.putAll(SERIALIZERS);
         if (settings.exactlyOnce()) {
+            config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+            config.put(ProducerConfig.ACKS_CONFIG, "all");
             long timeoutMs = Math.max(TRANSACTION_TIMEOUT_MS, settings.commitIntervalMs() + TRANSACTION_TIMEOUT_MS);
             config.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, (int) Math.min(Integer.MAX_VALUE, timeoutMs));
             config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, instanceId() + "-" + thread);
@@ -155,11 +181,11 @@ public final class Clients {
     }
 
     private Map<String, Object> consumer(String ownPrefix) {
-        Map<String, Object> config = given(ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
+        Map<String, Object> config =
+                given(settings, ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1000);
-        config.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
-        config.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
+        config.putAll(DESERIALIZERS);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         if (settings.exactlyOnce()) {
@@ -185,7 +211,7 @@ public final class Clients {
      * Returns the user's settings for a client: those without a prefix first, then those with a prefix, the most specific
      * last.
      */
-    private Map<String, Object> given(Set<String> clientKeys, String... prefixes) {
+    private static Map<String, Object> given(Settings settings, Set<String> clientKeys, String... prefixes) {
         var config = new HashMap<String, Object>();
         settings.given().forEach((key, value) -> {
             if (clientKeys.contains(key)) {

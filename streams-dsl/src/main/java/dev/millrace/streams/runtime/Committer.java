@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,16 +151,31 @@ final class Committer {
         for (TaskSlot slot : tasks.running()) {
             StreamTask task = slot.task();
             for (TopicPartition partition : slot.partitions) {
-                long waiting = task.firstWaitingOffset(partition);
-                long offset = waiting >= 0 ? waiting : consumer.position(partition);
                 Long committed = slot.committed.get(partition);
-                if (withUnmoved || committed == null || committed != offset) {
+                if ((withUnmoved || committed == null || committed != nextOffset(task, partition))
+                        && acceptsOffsets(partition.topic())) {
                     String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
-                    offsets.put(partition, new OffsetAndMetadata(offset, metadata));
+                    offsets.put(partition, new OffsetAndMetadata(nextOffset(task, partition), metadata));
                 }
             }
         }
         return offsets;
+    }
+
+    private long nextOffset(StreamTask task, TopicPartition partition) {
+        long waiting = task.firstWaitingOffset(partition);
+        return waiting >= 0 ? waiting : consumer.position(partition);
+    }
+
+    /** Returns false for a deleted topic, whose offsets the clients would retry for a minute. The consumer knows the others without asking. */
+    private boolean acceptsOffsets(String topic) {
+        boolean exists = !consumer.partitionsFor(topic).isEmpty();
+        if (!exists && engine.settings.exactlyOnce()) {
+            // If the broker is wrong, output without its offsets would be written twice.
+            throw new DeliveryException(
+                    "Input topic '" + topic + "' is gone", new UnknownTopicOrPartitionException(topic));
+        }
+        return exists;
     }
 
     Map<TopicPartition, Long> committed() {

@@ -14,6 +14,12 @@ public record DslFrontEnd(Settings settings, InternalTopics topics) implements F
         return new DslFrontEnd(settings, topics.withNames(renamed));
     }
 
+    @Override
+    public boolean hasPersistentStores() {
+        return topics.plan().subTopologies().stream()
+                .anyMatch(sub -> !sub.stores().isEmpty());
+    }
+
     /** The assumed size of a changed entry, to convert the cache's size from bytes to entries. */
     private static final int ENTRY_BYTES = 128;
 

@@ -41,6 +41,14 @@ public interface FrontEnd extends AutoCloseable {
     @Override
     default void close() {}
 
+    /** Returns whether a store keeps files in {@code state.dir}. */
+    boolean hasPersistentStores();
+
+    /** Returns the time from which the reset policy {@code by_duration} counts back. */
+    default long wallClockMs() {
+        return System.currentTimeMillis();
+    }
+
     default ClientSupplier clients() {
         return new ClientSupplier() {};
     }

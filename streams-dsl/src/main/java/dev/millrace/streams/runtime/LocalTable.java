@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A table of a task, with its position in its changelog. The task's thread only. */
+/** A table of a task, with its position in its changelog or, without one, in the task's input. The task's thread only. */
 final class LocalTable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalTable.class);
@@ -23,7 +23,7 @@ final class LocalTable {
     final ByteTable rows;
     private final TableOwner owner;
     private Uuid topicId = Uuid.ZERO_UUID;
-    private long offset;
+    private long offset = UNKNOWN;
     private long checkpointOffset;
 
     LocalTable(TaskSlot slot, @Nullable TopicPartition changelog, DiskStorage storage, TableOwner owner) {
@@ -32,7 +32,6 @@ final class LocalTable {
         this.storage = storage;
         this.owner = owner;
         this.rows = new ByteTable(storage, owner);
-        this.offset = changelog == null ? 0 : UNKNOWN;
     }
 
     /** Keeps the stored rows if the changelog continues them, else deletes them. Returns the offset to restore from. */
@@ -51,6 +50,31 @@ final class LocalTable {
         topicId = extent.topicId();
         offset = Math.max(checkpointOffset, extent.start());
         return offset;
+    }
+
+    /** Keeps the stored rows of a table without a changelog, even if they are out of step with the input: nothing can rebuild them. */
+    void resumeUnlogged() {
+        offset = slot.committedSum();
+        checkpointOffset = offset;
+        Checkpoint checkpoint = storage.checkpoint();
+        if (checkpoint == null) {
+            return;
+        }
+        if (!checkpoint.layout().equals(owner.layout())) {
+            LOG.warn("Store {} of task {} starts empty: its type has changed.", owner.name(), slot.id);
+            storage.clear();
+            return;
+        }
+        owner.onResume(checkpoint.attributes());
+        if (checkpoint.offset() != offset) {
+            LOG.warn(
+                    "Store {} of task {} has no changelog, and was saved at input offset {} while the task continues at {}: "
+                            + "enable its logging to keep the two in step.",
+                    owner.name(),
+                    slot.id,
+                    checkpoint.offset(),
+                    offset);
+        }
     }
 
     /** Records that the rows include all committed changes before the offset. */

@@ -31,6 +31,7 @@ final class LocalTables {
     private final Clock clock;
     private final List<LocalTable> tables = new ArrayList<>();
     private long checkpointAtMs;
+    private long unloggedAtMs;
     private long refreshedAtMs;
     private long cleanedAtMs;
 
@@ -39,13 +40,14 @@ final class LocalTables {
         this.settings = settings;
         this.clock = clock;
         checkpointAtMs = clock.nowMs();
+        unloggedAtMs = checkpointAtMs;
         refreshedAtMs = checkpointAtMs;
         cleanedAtMs = checkpointAtMs;
     }
 
     ByteTable open(TaskSlot slot, @Nullable String topic, TableOwner owner) {
         LocalTable table = topic == null
-                ? new LocalTable(slot, null, directory.openScratch(), owner)
+                ? new LocalTable(slot, null, directory.openUnlogged(owner.name(), slot.id), owner)
                 : new LocalTable(
                         slot, new TopicPartition(topic, slot.id.partition()), directory.open(topic, slot.id), owner);
         if (tables.isEmpty()) {
@@ -53,6 +55,13 @@ final class LocalTables {
         }
         tables.add(table);
         return table.rows;
+    }
+
+    /** Lets the tables without a changelog of a newly built task continue from their checkpoints. */
+    void resumeUnlogged(TaskSlot slot) {
+        tables.stream()
+                .filter(table -> table.slot == slot && table.changelog == null)
+                .forEach(LocalTable::resumeUnlogged);
     }
 
     /** Returns null if the changelog's store uses no table. */
@@ -91,7 +100,9 @@ final class LocalTables {
     void onCommit(DeliveredOffsets delivered, boolean closing) {
         for (LocalTable table : tables) {
             TopicPartition changelog = table.changelog;
-            if (changelog != null && table.slot.running()) {
+            if (changelog == null) {
+                table.advance(table.slot.committedSum());
+            } else if (table.slot.running()) {
                 table.advance(
                         table.slot.partitions.contains(changelog)
                                 ? table.slot.committed.getOrDefault(changelog, 0L)
@@ -102,6 +113,9 @@ final class LocalTables {
             evict();
         }
         long nowMs = clock.nowMs();
+        if (closing || nowMs - unloggedAtMs >= settings.checkpointIntervalMs()) {
+            checkpointUnlogged(closing);
+        }
         boolean refresh = nowMs - refreshedAtMs >= REFRESH_INTERVAL_MS;
         long tails = tables.stream().mapToLong(LocalTable::tail).sum();
         boolean busy = nowMs - checkpointAtMs >= settings.checkpointIntervalMs() && tails >= BUSY_TAIL_MIN;
@@ -115,6 +129,16 @@ final class LocalTables {
             checkpointAtMs = clock.nowMs();
             refreshedAtMs = refresh ? nowMs : refreshedAtMs;
         }
+    }
+
+    /** Saves even the shortest tail, which no restart could replay. Timers change a store without any input, so a close saves each table. */
+    private void checkpointUnlogged(boolean closing) {
+        for (LocalTable table : tables) {
+            if (table.changelog == null && (closing || table.tail() > 0)) {
+                table.checkpoint(System.currentTimeMillis(), false);
+            }
+        }
+        unloggedAtMs = clock.nowMs();
     }
 
     /** Empties the largest tables until a quarter of the memory is free. */

@@ -4,32 +4,77 @@ import dev.millrace.streams.errors.TopologyException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Positions a consumer in a partition without a committed offset. */
-final class OffsetReset {
+/**
+ * Positions a consumer in partitions without a valid offset, each by the policy of its topic. The consumer's own policy must be {@code none}.
+ *
+ * @param policies returns a value of {@code auto.offset.reset} for a topic
+ */
+record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, LongSupplier wallClockMs) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetReset.class);
     private static final String BY_DURATION = "by_duration:";
 
-    private OffsetReset() {}
-
-    /** Seeks as a value of {@code auto.offset.reset} says. */
-    static void seek(Consumer<?, ?> consumer, TopicPartition partition, String policy) {
-        switch (policy) {
-            case "earliest" -> consumer.seekToBeginning(Set.of(partition));
-            case "latest" -> consumer.seekToEnd(Set.of(partition));
-            case "none" ->
+    /**
+     * Seeks in the partitions that the exception names.
+     *
+     * @throws TopologyException if the policy of one is {@code none}
+     */
+    void apply(InvalidOffsetException invalid) {
+        for (TopicPartition partition : invalid.partitions()) {
+            String policy = policies.apply(partition.topic());
+            if (policy.equals("none")) {
                 throw new TopologyException(
-                        "Partition " + partition
-                                + " has no committed offset and its reset policy is none: commit an offset, or set auto.offset.reset.");
-            default -> seekBack(consumer, partition, Duration.parse(policy.substring(BY_DURATION.length())));
+                        "Partition " + partition + " has " + describe(invalid, partition)
+                                + " and its reset policy is none: commit an offset for it, or choose another policy.",
+                        invalid);
+            }
+            if (invalid instanceof OffsetOutOfRangeException) {
+                LOG.warn(
+                        "Partition {} has {}, so records may have been deleted before they were processed: policy={}",
+                        partition,
+                        describe(invalid, partition),
+                        policy);
+            }
+            // After an unclean leader election, the records before the cut are those that were processed.
+            OffsetAndMetadata cut = invalid instanceof LogTruncationException truncated
+                    ? truncated.divergentOffsets().get(partition)
+                    : null;
+            if (cut != null) {
+                consumer.seek(partition, cut);
+            } else {
+                seek(partition, policy);
+            }
         }
     }
 
-    private static void seekBack(Consumer<?, ?> consumer, TopicPartition partition, Duration duration) {
-        long fromMs = Math.max(0, System.currentTimeMillis() - duration.toMillis());
+    private static String describe(InvalidOffsetException invalid, TopicPartition partition) {
+        return invalid instanceof OffsetOutOfRangeException outside
+                ? "no offset " + outside.offsetOutOfRangePartitions().get(partition) + " to continue at"
+                : "no committed offset";
+    }
+
+    private void seek(TopicPartition partition, String policy) {
+        switch (policy) {
+            case "earliest" -> consumer.seekToBeginning(Set.of(partition));
+            case "latest" -> consumer.seekToEnd(Set.of(partition));
+            default -> seekBack(partition, Duration.parse(policy.substring(BY_DURATION.length())));
+        }
+    }
+
+    private void seekBack(TopicPartition partition, Duration duration) {
+        long fromMs = Math.max(0, wallClockMs.getAsLong() - duration.toMillis());
         OffsetAndTimestamp first =
                 consumer.offsetsForTimes(Map.of(partition, fromMs)).get(partition);
         if (first == null) {

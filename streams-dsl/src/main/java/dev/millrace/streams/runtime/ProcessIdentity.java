@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of this process for the brokers, which survives restarts: a random id in the state directory, locked while
@@ -16,9 +17,9 @@ public final class ProcessIdentity implements AutoCloseable {
     private static final int SLOTS_MAX = 1024;
 
     private final String id;
-    private final LockedFile file;
+    private final @Nullable LockedFile file;
 
-    private ProcessIdentity(String id, LockedFile file) {
+    private ProcessIdentity(String id, @Nullable LockedFile file) {
         this.id = id;
         this.file = file;
     }
@@ -43,6 +44,11 @@ public final class ProcessIdentity implements AutoCloseable {
         throw new StreamsException("More than " + SLOTS_MAX + " processes use the state directory " + folder + ".");
     }
 
+    /** Returns an identity that ends with the process, for an application without stores whose state directory can't be used. */
+    public static ProcessIdentity temporary() {
+        return new ProcessIdentity(UUID.randomUUID().toString(), null);
+    }
+
     public String id() {
         return id;
     }
@@ -50,7 +56,9 @@ public final class ProcessIdentity implements AutoCloseable {
     @Override
     public void close() {
         try {
-            file.close();
+            if (file != null) {
+                file.close();
+            }
         } catch (IOException e) {
             throw new StreamsException("The lock on the state directory can't be released: " + e, e);
         }

@@ -3,7 +3,6 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.process.Counters;
-import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.RecordCollector;
 import java.time.Duration;
 import java.util.Map;
@@ -19,8 +18,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidTimestampException;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +27,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerSession implements RecordCollector, Callback {
 
+    /** The longest wait for the last records and the abort at the end of a thread. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The longest wait for an abort that the next session would make anyway. */
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(1);
+
     final DeliveredOffsets delivered = new DeliveredOffsets();
 
     private final Producer<byte[], byte[]> producer;
     private final boolean exactlyOnce;
-    private final FailureResponse onProductionFailure;
     private final Counters counters;
-    /** The first failed delivery; set by the producer's own thread. */
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+    /** The failure that ends the session; mostly set by the producer's own thread. */
+    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
     /** Handlers of refused records; added by the producer's own thread. */
     private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
@@ -45,16 +47,15 @@ final class ProducerSession implements RecordCollector, Callback {
     private boolean inTransaction;
     private boolean sent;
 
-    private ProducerSession(Producer<byte[], byte[]> producer, Engine engine) {
+    private ProducerSession(Producer<byte[], byte[]> producer, boolean exactlyOnce, Counters counters) {
         this.producer = producer;
-        this.exactlyOnce = engine.settings.exactlyOnce();
-        this.onProductionFailure = engine.settings.failurePolicy().production();
-        this.counters = engine.counters();
+        this.exactlyOnce = exactlyOnce;
+        this.counters = counters;
     }
 
     /** Opens a session and ends the open transaction of an earlier one with the same transactional id. */
-    static ProducerSession open(Engine engine, int thread) {
-        var session = new ProducerSession(engine.clients.producer(thread), engine);
+    static ProducerSession open(Producer<byte[], byte[]> producer, boolean exactlyOnce, Counters counters) {
+        var session = new ProducerSession(producer, exactlyOnce, counters);
         if (session.exactlyOnce) {
             boolean ready = false;
             try {
@@ -86,7 +87,8 @@ final class ProducerSession implements RecordCollector, Callback {
     public void send(ProducerRecord<byte[], byte[]> record, Consumer<Exception> onRefusal) {
         send(
                 (metadata, exception) -> {
-                    if (exception != null && isRecordsFault(exception) && !exactlyOnce) {
+                    // With exactly-once the transaction has failed: dropping this record would drop others with it.
+                    if (exception != null && !exactlyOnce && SendErrors.isForHandler(exception)) {
                         refusals.add(() -> onRefusal.accept(exception));
                     } else {
                         onCompletion(metadata, exception);
@@ -99,7 +101,12 @@ final class ProducerSession implements RecordCollector, Callback {
     private boolean handleRefusals() {
         boolean any = !refusals.isEmpty();
         for (Runnable handler = refusals.poll(); handler != null; handler = refusals.poll()) {
-            handler.run();
+            try {
+                handler.run();
+            } catch (RuntimeException e) {
+                failure.compareAndSet(null, e); // An operator may catch it, but no commit may follow.
+                throw e;
+            }
         }
         return any;
     }
@@ -133,17 +140,16 @@ final class ProducerSession implements RecordCollector, Callback {
             }
             return;
         }
-        // With exactly-once the transaction has failed: dropping this record would drop others with it.
-        if (isRecordsFault(exception) && onProductionFailure == FailureResponse.CONTINUE && !exactlyOnce) {
-            counters.failed.increment();
-            return;
-        }
         String topic = metadata == null ? "" : metadata.topic() + "-" + metadata.partition();
-        Exception told = isRecordsFault(exception)
-                ? new RecordFailedException(
-                        "A record can't be written to " + topic + ": " + exception.getMessage(), exception)
-                : new DeliveryException("A record was not delivered to " + topic + ": " + exception, exception);
-        failure.compareAndSet(null, told);
+        if (!SendErrors.isRecordsFault(exception)) {
+            failure.compareAndSet(
+                    null,
+                    new DeliveryException("A record was not delivered to " + topic + ": " + exception, exception));
+        } else if (!(failure.get() instanceof RecordFailedException)) {
+            // The records before it in its batch fail first, with an error that would be retried for ever.
+            failure.set(new RecordFailedException(
+                    "A record can't be written to " + topic + ": " + exception.getMessage(), exception));
+        }
     }
 
     /** Returns whether a commit would publish anything. */
@@ -192,14 +198,14 @@ final class ProducerSession implements RecordCollector, Callback {
         sent = false;
     }
 
-    /** Closes the producer after a commit. */
-    void close(Duration timeout) {
-        producer.close(timeout);
+    /** Closes the producer, which first delivers the sent records, such as dead letters, and aborts an open transaction. */
+    void close() {
+        producer.close(CLOSE_TIMEOUT);
     }
 
     /** Closes the producer and drops the records since the last commit: with exactly-once they never become visible. */
     void abandon() {
-        producer.close(Duration.ZERO);
+        producer.close(inTransaction ? ABORT_TIMEOUT : Duration.ZERO);
     }
 
     private void begin() {
@@ -210,13 +216,9 @@ final class ProducerSession implements RecordCollector, Callback {
     }
 
     private void checkDelivered() {
-        Exception failed = failure.get();
-        if (failed instanceof RuntimeException unchecked) {
-            throw unchecked;
+        RuntimeException failed = failure.get();
+        if (failed != null) {
+            throw failed;
         }
-    }
-
-    private static boolean isRecordsFault(Exception exception) {
-        return exception instanceof RecordTooLargeException || exception instanceof InvalidTimestampException;
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskTurns;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -19,6 +21,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -39,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>All errors between clients and brokers (fenced, timed out, aborted, removed from the group, broker unavailable) have
  * one remedy: uncommitted work is dropped, a new producer fences the old one, and the tasks are rebuilt from committed
  * offsets, checkpoints and changelogs, after pauses that grow with each failure. Only errors that a retry can't fix end the thread: a
- * failed record, a missing permission, a bug.
+ * failed record, topics that don't match the topology, a missing permission, a bug.
  */
 public final class StreamThread implements Runnable {
 
@@ -50,6 +54,12 @@ public final class StreamThread implements Runnable {
 
     /** The shortest time that tasks work between two polls, even when a commit is due. */
     private static final long WORK_MS_MIN = 10;
+
+    /** The longest wait for a check of the topics between two polls. */
+    private static final long TOPIC_CHECK_WAIT_MS = 100;
+
+    /** No request of the admin client is needed after the thread's end. */
+    private static final Duration ADMIN_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /** Receives a thread's events, on that thread. */
     public interface Listener {
@@ -72,6 +82,8 @@ public final class StreamThread implements Runnable {
     private final TaskSlots tasks;
     private final LocalTables tables;
     private final Membership membership;
+    private final OffsetReset offsetReset;
+    private final TopicCheck topics;
     private final Clock clock;
     private final TaskTurns turns;
     private final Committer committer;
@@ -83,9 +95,11 @@ public final class StreamThread implements Runnable {
 
     private @Nullable ProducerSession session;
     private @Nullable RuntimeException failedInRebalance;
+    private boolean hadProducer;
     private boolean joined;
     private boolean workLeft;
     private long polledAtMs;
+    private volatile boolean leavesForGood;
     private volatile ThreadStatus status = ThreadStatus.NEW;
 
     /**
@@ -102,7 +116,12 @@ public final class StreamThread implements Runnable {
         this.consumer = engine.clients.mainConsumer(number, membership);
         this.admin = engine.clients.admin();
         this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number));
-        this.tasks = new TaskSlots(engine, number, consumer, changelogs, tables);
+        this.offsetReset = new OffsetReset(consumer, engine.clients::offsetReset, engine.frontEnd::wallClockMs);
+        this.topics = new TopicCheck(
+                engine.settings.applicationId() + "-topic-check-" + number,
+                () -> new TopicSetup(engine, admin, () -> false).recheck(),
+                () -> consumer.enforceRebalance("created a repartition topic"));
+        this.tasks = new TaskSlots(engine, number, consumer, offsetReset, changelogs, tables);
         this.clock = engine.clock;
         this.turns = new TaskTurns(clock);
         this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
@@ -111,12 +130,17 @@ public final class StreamThread implements Runnable {
     }
 
     public static String name(Settings settings, int number) {
-        return settings.applicationId() + "-stream-" + number;
+        return Objects.requireNonNullElse(settings.clientId(), settings.applicationId()) + "-StreamThread-" + number;
     }
 
     /** Returns the tasks whose stores are restored. Other threads may use only their ids, partitions and queryable stores. */
     public List<StreamTask> runningTasks() {
         return tasks.runningTasks();
+    }
+
+    /** Returns all tasks, including those that wait or restore. Any thread. */
+    public List<AssignedTask> assignedTasks() {
+        return tasks.assignedTasks();
     }
 
     /** Returns whether the thread has ended within the time. Any thread. */
@@ -139,6 +163,11 @@ public final class StreamThread implements Runnable {
     /** Commits, leaves the group and ends the thread. Returns at once. Any thread. */
     public void close() {
         closing.countDown();
+    }
+
+    /** Makes a static member leave the group at its end too, so that the others take its tasks at once. Any thread. */
+    public void leaveForGood() {
+        leavesForGood = true;
     }
 
     @Override
@@ -187,7 +216,11 @@ public final class StreamThread implements Runnable {
             if (membership.takeRebalanceRequest()) {
                 consumer.enforceRebalance("restarted with the previous assignment");
             }
-            if (membership.assignmentIsUsable()) {
+            if (!topics.hasPassed()) {
+                publish();
+                topics.await(TOPIC_CHECK_WAIT_MS);
+            }
+            if (membership.assignmentIsUsable() && topics.hasPassed()) {
                 tasks.buildPending(open);
             }
             if (!membership.expectsNewGeneration()) {
@@ -215,10 +248,27 @@ public final class StreamThread implements Runnable {
     private ProducerSession openSession() {
         ProducerSession open = session;
         if (open == null) {
-            open = ProducerSession.open(engine, number);
+            open = ProducerSession.open(createProducer(), engine.settings.exactlyOnce(), engine.counters());
             session = open;
         }
         return open;
+    }
+
+    /** Returns a new producer. Once the settings have worked, a failure has another cause, such as the name service, and is retried. */
+    private Producer<byte[], byte[]> createProducer() {
+        try {
+            Producer<byte[], byte[]> producer = engine.clients.producer(number);
+            hadProducer = true;
+            return producer;
+        } catch (KafkaException e) {
+            if (hadProducer) {
+                throw e;
+            }
+            throw new TopologyException(
+                    "The producer's settings can't be used: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
+        }
     }
 
     private void poll() {
@@ -227,7 +277,12 @@ public final class StreamThread implements Runnable {
             waitMs = WORK_MS_MIN;
         }
         tasks.resumeDrained();
-        ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(waitMs));
+        ConsumerRecords<byte[], byte[]> polled = ConsumerRecords.empty();
+        try {
+            polled = consumer.poll(Duration.ofMillis(waitMs));
+        } catch (InvalidOffsetException e) {
+            offsetReset.apply(e);
+        }
         polledAtMs = clock.nowMs();
         RuntimeException failed = failedInRebalance;
         if (failed != null) {
@@ -248,7 +303,7 @@ public final class StreamThread implements Runnable {
         if (committer.isFlushing()) {
             return;
         }
-        if (engine.paused.getAsBoolean() || engine.group().shutdownRequested()) {
+        if (engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed()) {
             workLeft = false;
             return;
         }
@@ -273,12 +328,13 @@ public final class StreamThread implements Runnable {
                 cause.getMessage());
         LOG.debug("Cause", cause);
         engine.counters().tasksRebuilt.add(tasks.running().size());
-        abandonSession();
+        endSession(ProducerSession::abandon);
         tasks.reset();
         workLeft = false;
         committer.reset();
         publish();
         closing.await(pauseMs, TimeUnit.MILLISECONDS);
+        topics.start(); // A topic that is gone may be the cause.
     }
 
     private void commitLast() {
@@ -298,18 +354,19 @@ public final class StreamThread implements Runnable {
 
     /** Closes each client on its own, so that a failing one doesn't keep the others open. */
     private void closeClients() {
+        topics.close();
         tasks.close();
-        abandonSession();
+        endSession(ProducerSession::close);
         closeQuietly("restore consumer", changelogs);
-        closeQuietly("consumer", () -> consumer.close(engine.clients.mainConsumerClosing()));
-        closeQuietly("admin", admin);
+        closeQuietly("consumer", () -> consumer.close(engine.clients.mainConsumerClosing(leavesForGood)));
+        closeQuietly("admin", () -> admin.close(ADMIN_CLOSE_TIMEOUT));
     }
 
-    private void abandonSession() {
+    private void endSession(java.util.function.Consumer<ProducerSession> end) {
         ProducerSession open = session;
         session = null;
         if (open != null) {
-            closeQuietly("producer", open::abandon);
+            closeQuietly("producer", () -> end.accept(open));
         }
     }
 
@@ -323,7 +380,7 @@ public final class StreamThread implements Runnable {
 
     private void publish() {
         var next = new ThreadStatus(
-                joined,
+                joined && topics.hasPassed(),
                 tasks.size(),
                 tasks.running().size(),
                 changelogs.remaining(),
@@ -354,6 +411,7 @@ public final class StreamThread implements Runnable {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             joined = true;
+            topics.start();
             if (failedInRebalance == null && tasks.extendsBuiltTask(partitions)) {
                 failedInRebalance = new DeliveryException(
                         "A task has got further partitions", new IllegalStateException("Assigned: " + partitions));
@@ -380,6 +438,7 @@ public final class StreamThread implements Runnable {
         @Override
         public void onPartitionsLost(Collection<TopicPartition> partitions) {
             ProducerSession open = session;
+            joined = false;
             long sincePollMs = clock.nowMs() - polledAtMs;
             if (sincePollMs >= pollIntervalMsMax) {
                 LOG.warn(

@@ -2,10 +2,10 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.StreamTask;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,10 @@ final class TaskSlot {
     /** Changelogs that are still being read. */
     final Set<TopicPartition> restoring = new HashSet<>();
     /** The last committed offsets; absent for partitions without one. */
-    final Map<TopicPartition, Long> committed = new HashMap<>();
+    final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
+
+    final Map<TopicPartition, Long> lastFetched = new ConcurrentHashMap<>();
+    final Set<TopicPartition> changelogs = new HashSet<>();
 
     /** Null while pending. */
     private @Nullable StreamTask task;
@@ -41,6 +44,7 @@ final class TaskSlot {
     void backToPending() {
         StreamTask dropped = task;
         task = null;
+        changelogs.clear();
         restoring.clear();
         committed.clear();
         if (dropped != null) {
@@ -54,6 +58,15 @@ final class TaskSlot {
 
     boolean running() {
         return task != null && restoring.isEmpty();
+    }
+
+    /** Returns a number that grows as the task commits its input. */
+    long committedSum() {
+        return committed.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    AssignedTask describe() {
+        return new AssignedTask(id, Set.copyOf(partitions), Set.copyOf(changelogs), running(), committed, lastFetched);
     }
 
     StreamTask task() {

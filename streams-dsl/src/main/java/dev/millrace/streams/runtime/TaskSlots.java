@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -32,6 +34,7 @@ final class TaskSlots {
 
     private final Engine engine;
     private final Consumer<byte[], byte[]> consumer;
+    private final OffsetReset offsetReset;
     private final ChangelogReader changelogs;
     private final LocalTables tables;
     private final FrontEnd.TaskFactory factory;
@@ -39,16 +42,19 @@ final class TaskSlots {
     private final Map<TopicPartition, TaskSlot> byPartition = new HashMap<>();
     private List<TaskSlot> running = List.of();
     private volatile List<StreamTask> runningTasks = List.of();
+    private volatile List<AssignedTask> assignedTasks = List.of();
 
     TaskSlots(
             Engine engine,
             int thread,
             Consumer<byte[], byte[]> consumer,
+            OffsetReset offsetReset,
             ChangelogReader changelogs,
             LocalTables tables) {
         this.tables = tables;
         this.engine = engine;
         this.consumer = consumer;
+        this.offsetReset = offsetReset;
         this.changelogs = changelogs;
         this.factory = engine.frontEnd.taskFactory(engine.processId, thread);
     }
@@ -63,6 +69,10 @@ final class TaskSlots {
 
     List<StreamTask> runningTasks() {
         return runningTasks;
+    }
+
+    List<AssignedTask> assignedTasks() {
+        return assignedTasks;
     }
 
     /** Returns whether one of the partitions belongs to a task that is built already, as after a topic has grown. */
@@ -168,7 +178,9 @@ final class TaskSlots {
                 continue;
             }
             StreamTask task = slot.task();
-            task.add(partition, polled.records(partition));
+            List<ConsumerRecord<byte[], byte[]>> records = polled.records(partition);
+            task.add(partition, records);
+            slot.lastFetched.put(partition, records.get(records.size() - 1).offset());
             if (task.buffered(partition) > engine.settings.bufferedRecordsPerPartition()) {
                 consumer.pause(Set.of(partition));
             }
@@ -203,17 +215,19 @@ final class TaskSlots {
                 consumer.seek(partition, offset);
                 slot.committed.put(partition, offset.offset());
             } else {
-                OffsetReset.seek(consumer, partition, engine.clients.offsetReset(partition.topic()));
+                offsetReset.apply(new NoOffsetForPartitionException(partition));
             }
         }
         slot.built(factory.create(new TaskSetup(
                 slot.id, offsets, session, engine.counters(), (topic, owner) -> tables.open(slot, topic, owner))));
+        tables.resumeUnlogged(slot);
         slot.task().graph().changelogs().forEach((topic, store) -> {
             var changelog = new TopicPartition(topic, slot.id.partition());
             // An input topic that serves as a changelog is restored only as far as it was processed.
             long end = slot.partitions.contains(changelog)
                     ? slot.committed.getOrDefault(changelog, 0L)
                     : ChangelogReader.LOG_END;
+            slot.changelogs.add(changelog);
             slot.restoring.add(changelog);
             session.delivered.reset(changelog);
             changelogs.add(changelog, store, tables.find(changelog), end);
@@ -231,5 +245,6 @@ final class TaskSlots {
     private void refresh() {
         running = slots.values().stream().filter(TaskSlot::running).toList();
         runningTasks = running.stream().map(TaskSlot::task).toList();
+        assignedTasks = slots.values().stream().map(TaskSlot::describe).toList();
     }
 }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The published status of a thread.
  *
- * @param joined whether the group has assigned its tasks, possibly none
+ * @param joined whether the group has assigned its tasks, possibly none, and the topics have been checked since
  * @param committed the last committed offset of each of its input partitions
  */
 public record ThreadStatus(

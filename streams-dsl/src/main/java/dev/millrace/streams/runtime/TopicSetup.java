@@ -2,10 +2,13 @@ package dev.millrace.streams.runtime;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.plan.TopicLayout;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the internal topics and waits for input topics before the first thread joins the group. Each instance does the
- * same; topics that another instance has created are used as they are.
+ * Waits for the input topics, and creates and checks the internal ones: before the first thread joins the group, and after each
+ * rebalance. Each instance does the same; topics that another instance has created are used as they are.
  */
 public final class TopicSetup {
 
@@ -44,41 +47,52 @@ public final class TopicSetup {
     private final Admin admin;
     private final Backoff backoff = new Backoff();
     private final BooleanSupplier closing;
+    private final long begunAtMs;
     private Map<String, String> renamed = Map.of();
 
     public TopicSetup(Engine engine, Admin admin, BooleanSupplier closing) {
         this.engine = engine;
         this.admin = admin;
         this.closing = closing;
+        this.begunAtMs = engine.clock.nowMs();
     }
 
     /**
-     * Waits for missing input topics, up to {@code task.timeout.ms}, and creates the internal topics.
+     * Prepares the topics for the start. Waits up to {@code task.timeout.ms} for the brokers.
      *
      * @return false if the application is closed meanwhile
      * @throws StreamsException if input topics stay missing, or if topics don't match the topology
      */
     public boolean run() throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(engine.settings.taskTimeoutMs());
         while (!closing.getAsBoolean()) {
-            String problem;
             try {
-                Set<String> missing = tryOnce();
-                if (missing.isEmpty()) {
+                Map<String, Integer> inputs = awaitInputs();
+                if (inputs != null) {
+                    setUp(inputs);
                     return true;
                 }
-                problem = "input topics do not exist: " + missing;
             } catch (RetriableException e) {
-                problem = String.valueOf(e.getMessage());
+                if (elapsedMs() >= engine.settings.taskTimeoutMs()) {
+                    throw new StreamsException("Application '" + engine.settings.applicationId()
+                            + "' can't start after " + engine.settings.taskTimeoutMs() + " ms: " + e.getMessage());
+                }
+                pause(String.valueOf(e.getMessage()));
             }
-            if (System.nanoTime() >= deadlineNs) {
-                throw new StreamsException("Application '" + engine.settings.applicationId() + "' can't start after "
-                        + engine.settings.taskTimeoutMs() + " ms: " + problem);
-            }
-            LOG.info("Waiting to start: application={} reason={}", engine.settings.applicationId(), problem);
-            Thread.sleep(backoff.nextMs());
         }
         return false;
+    }
+
+    /**
+     * Checks the topics of a running application, and creates the internal ones that are missing.
+     *
+     * @return whether a repartition topic was created
+     * @throws TopologyException if input topics stay missing, or if topics don't match the topology
+     */
+    boolean recheck() throws InterruptedException {
+        Map<String, Integer> inputs = awaitInputs();
+        return inputs != null
+                && !Collections.disjoint(
+                        createMissing(wanted(engine.topics, inputs)), engine.topics.repartitionTopics());
     }
 
     /** Returns the internal topics that keep the names of an earlier topology, after {@link #run}. */
@@ -86,24 +100,58 @@ public final class TopicSetup {
         return renamed;
     }
 
-    private Set<String> tryOnce() throws InterruptedException {
-        Map<String, Integer> external = countsOf(externalInputs(engine.topics, admin));
-        var missing = new TreeSet<>(engine.topics.externalInputs());
-        missing.removeAll(external.keySet());
-        if (!missing.isEmpty()) {
-            return missing;
+    /** Returns the number of partitions of each external input, or null if the application is closed meanwhile. */
+    private @Nullable Map<String, Integer> awaitInputs() throws InterruptedException {
+        while (!closing.getAsBoolean()) {
+            Map<String, Integer> inputs = countsOf(externalInputs(engine.topics, admin));
+            var missing = new TreeSet<>(engine.topics.externalInputs());
+            missing.removeAll(inputs.keySet());
+            if (missing.isEmpty()) {
+                return inputs;
+            }
+            if (elapsedMs() >= engine.settings.inputTopicsWaitMs()) {
+                throw new MissingTopicException("Input topics of application '" + engine.settings.applicationId()
+                        + "' do not exist: " + missing + ". Create them, or raise "
+                        + Settings.INPUT_TOPICS_WAIT_MS + " to wait for them longer than "
+                        + engine.settings.inputTopicsWaitMs() + " ms.");
+            }
+            pause("input topics do not exist: " + missing);
         }
+        return null;
+    }
+
+    private long elapsedMs() {
+        return engine.clock.nowMs() - begunAtMs;
+    }
+
+    private void pause(String reason) throws InterruptedException {
+        LOG.info("Waiting for topics: application={} reason={}", engine.settings.applicationId(), reason);
+        Thread.sleep(backoff.nextMs());
+    }
+
+    private void setUp(Map<String, Integer> inputs) throws InterruptedException {
         var guard = new TopologyGuard(engine, admin);
         TopologyGuard.Verdict verdict = guard.check();
         renamed = verdict.renamed();
-        Map<String, NewTopic> wanted = wanted(engine.topics.withNames(renamed), external);
+        Map<String, NewTopic> wanted = wanted(engine.topics.withNames(renamed), inputs);
         if (verdict.changed()) {
             wanted.put(guard.topic, topic(guard.topic, 1, Map.of(), Map.of("cleanup.policy", "compact")));
         }
+        createMissing(wanted);
+        if (verdict.changed()) {
+            guard.record(verdict.roles());
+        }
+    }
+
+    /** Returns the names of the topics that were missing. Creates none if an existing one has other partitions. */
+    private Set<String> createMissing(Map<String, NewTopic> wanted) throws InterruptedException {
         Map<String, Integer> there = countsOf(wanted.keySet());
+        var missing = new LinkedHashMap<String, NewTopic>();
         for (NewTopic topic : wanted.values()) {
             Integer existing = there.get(topic.name());
-            if (existing != null && existing != topic.numPartitions()) {
+            if (existing == null) {
+                missing.put(topic.name(), topic);
+            } else if (existing != topic.numPartitions()) {
                 throw new TopologyException(
                         "Internal topic '" + topic.name() + "' has " + existing + " partitions and the topology "
                                 + "needs " + topic.numPartitions()
@@ -111,12 +159,8 @@ public final class TopicSetup {
                                 + "application's internal topics to start afresh, or give it another application.id.");
             }
         }
-        wanted.keySet().removeAll(there.keySet());
-        create(wanted.values());
-        if (verdict.changed()) {
-            guard.record(verdict.roles());
-        }
-        return Set.of();
+        create(missing.values());
+        return missing.keySet();
     }
 
     /** Returns the named input topics, and the existing ones that match a pattern. */
@@ -184,11 +228,14 @@ public final class TopicSetup {
             throw new org.apache.kafka.common.errors.TimeoutException(
                     "No answer within " + CALL_TIMEOUT_MS + " ms.", e);
         } catch (ExecutionException e) {
-            @Nullable Throwable cause = e.getCause();
-            if (cause instanceof RuntimeException unchecked) {
-                throw unchecked;
-            }
-            throw new StreamsException("A request to the brokers failed: " + cause, cause);
+            throw unwrap(e);
         }
+    }
+
+    static RuntimeException unwrap(ExecutionException failure) {
+        Throwable cause = failure.getCause();
+        return cause instanceof RuntimeException unchecked
+                ? unchecked
+                : new StreamsException("A request to the brokers failed: " + cause, cause);
     }
 }

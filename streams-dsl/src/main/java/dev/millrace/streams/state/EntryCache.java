@@ -22,6 +22,7 @@ final class EntryCache implements TableOwner {
     final StateTable entries;
     boolean keepsSent;
 
+    private final String name;
     private final ChangelogFormat format;
     private final boolean windowed;
     private final ByteTable table;
@@ -32,11 +33,13 @@ final class EntryCache implements TableOwner {
     private long expiredBeforeMs;
 
     EntryCache(
+            String name,
             KeyIdentity identities,
             ChangelogFormat format,
             boolean windowed,
             Tables tables,
             @Nullable String changelog) {
+        this.name = name;
         this.entries = new StateTable(identities);
         this.format = format;
         this.windowed = windowed;
@@ -134,6 +137,11 @@ final class EntryCache implements TableOwner {
         }
         table.discardBelow(floor);
         expiredBeforeMs = windowStartMs;
+    }
+
+    @Override
+    public String name() {
+        return name;
     }
 
     @Override

@@ -3,6 +3,9 @@ package dev.millrace.streams.state;
 /** The store on top of a {@link ByteTable}. The task's thread only. */
 public interface TableOwner {
 
+    /** Returns the store's name, which identifies a table without a changelog. */
+    String name();
+
     /** Names the format of keys and values. A stored table with another layout is rebuilt. */
     String layout();
 

@@ -12,7 +12,7 @@ public interface Tables {
     /**
      * Opens a table. It may be read once the restoration of its store has started.
      *
-     * @param changelog the topic that receives each change of the table; null for a table that ends with its task
+     * @param changelog the topic that receives each change of the table; null for a table that has only its checkpoints
      */
     ByteTable open(@Nullable String changelog, TableOwner owner);
 }

@@ -53,6 +53,7 @@ public final class TaskStore implements RestorableStore {
         this.spec = spec;
         this.format = new ChangelogFormat(serdes, topic, spec.windows() != null);
         this.cache = new EntryCache(
+                spec.name(),
                 new KeyIdentity(serdes.key().serde(), format),
                 format,
                 spec.windows() != null,

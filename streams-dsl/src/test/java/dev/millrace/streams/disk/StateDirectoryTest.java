@@ -41,6 +41,11 @@ class StateDirectoryTest {
 
     private static final class Owner implements TableOwner {
         @Override
+        public String name() {
+            return "store";
+        }
+
+        @Override
         public String layout() {
             return "test";
         }
@@ -182,9 +187,12 @@ class StateDirectoryTest {
     }
 
     @Test
-    void a_table_without_a_changelog_leaves_no_files() {
-        fill(directory(TIGHT).openScratch()).close();
-        assertThat(StateDirectory.scratch(root)).isEmptyDirectory();
+    void a_table_without_a_changelog_outlives_its_process_under_any_name() {
+        fill(directory(TIGHT).openUnlogged("../a/b", TASK)).close();
+        try (DiskStorage again = directory(TIGHT).openUnlogged("../a/b", TASK)) {
+            assertThat(again.get(bytes("1000"))).isEqualTo(bytes("v"));
+        }
+        assertThat(root.toFile().list()).containsExactly("tables");
     }
 
     private StateDirectory directory(long heapBytes) {

@@ -5,9 +5,11 @@ import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
 import dev.millrace.streams.process.Defaults;
 import dev.millrace.streams.process.FailurePolicy;
+import dev.millrace.streams.runtime.Clients;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
 import org.slf4j.Logger;
@@ -35,6 +37,12 @@ final class EngineSettings {
                 LOG.warn("Setting '{}' has no effect: {}.", key, reason);
             }
         });
+        given.put(
+                Settings.INPUT_TOPICS_WAIT_MS,
+                ConfigDef.parseType(
+                        Settings.INPUT_TOPICS_WAIT_MS,
+                        given.getOrDefault(Settings.INPUT_TOPICS_WAIT_MS, 0L), // Kafka Streams does not wait.
+                        ConfigDef.Type.LONG));
         StateSettings.parse(given); // A wrong value fails the constructor, not the start.
         if (given.get(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG) != null) {
             LOG.warn(
@@ -43,7 +51,7 @@ final class EngineSettings {
         }
         String clientId = config.getString(StreamsConfig.CLIENT_ID_CONFIG);
         TopologyConfig own = topology.builder().topologyConfigs();
-        return new Settings(
+        var settings = new Settings(
                 config.getString(StreamsConfig.APPLICATION_ID_CONFIG),
                 clientId.isEmpty() ? null : clientId,
                 own.eosEnabled,
@@ -60,5 +68,7 @@ final class EngineSettings {
                 Defaults.NONE,
                 FailurePolicy.FAIL_ALWAYS,
                 given);
+        Clients.check(settings);
+        return settings;
     }
 }

@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsException;
+import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.processor.internals.ProcessorTopology;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,19 @@ final class GlobalThread {
 
     private final NodeEnvironment environment;
     private final Settings settings;
+    private final StateRestoreListener listener;
     private final Consumer<byte[], byte[]> consumer;
     private final Thread thread;
     private final CountDownLatch loaded = new CountDownLatch(1);
 
-    GlobalThread(NodeEnvironment environment, Settings settings, Consumer<byte[], byte[]> consumer) {
+    GlobalThread(
+            NodeEnvironment environment,
+            Settings settings,
+            StateRestoreListener listener,
+            Consumer<byte[], byte[]> consumer) {
         this.environment = environment;
         this.settings = settings;
+        this.listener = listener;
         this.consumer = consumer;
         this.thread = new Thread(this::run, settings.applicationId() + "-global");
     }
@@ -67,7 +74,7 @@ final class GlobalThread {
                     new Counters());
             try (NodeGraph graph = NodeGraph.openGlobal(environment, nodes, setup)) {
                 graph.start();
-                follow(new StreamTask(setup, graph));
+                follow(new StreamTask(setup, graph), nodes.storeToChangelogTopic());
             }
         } catch (WakeupException closed) {
             loaded.countDown();
@@ -87,16 +94,15 @@ final class GlobalThread {
         return partitions;
     }
 
-    private void follow(StreamTask task) {
+    private void follow(StreamTask task, Map<String, String> topicsByStore) {
         consumer.assign(task.partitions());
-        var unread = new HashMap<>(consumer.endOffsets(task.partitions()));
+        var loading = new GlobalLoading(consumer, topicsByStore, listener);
         while (true) {
             ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(settings.pollMs()));
             polled.partitions().forEach(partition -> task.add(partition, polled.records(partition)));
             task.step(environment.clock().millis(), Integer.MAX_VALUE, InputLag.NONE);
             task.flush();
-            unread.entrySet().removeIf(end -> consumer.position(end.getKey()) >= end.getValue());
-            if (unread.isEmpty()) {
+            if (loading.advance(polled)) {
                 loaded.countDown();
             }
         }

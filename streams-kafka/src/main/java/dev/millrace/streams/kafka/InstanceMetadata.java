@@ -2,17 +2,13 @@ package dev.millrace.streams.kafka;
 
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
-import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.ThreadStatus;
 import java.lang.invoke.MethodHandle;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,10 +20,8 @@ import org.apache.kafka.streams.LagInfo;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TaskMetadata;
 import org.apache.kafka.streams.ThreadMetadata;
-import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.internals.ClientUtils;
 import org.apache.kafka.streams.processor.internals.StreamsMetadataState;
-import org.apache.kafka.streams.processor.internals.TaskMetadataImpl;
 import org.apache.kafka.streams.processor.internals.ThreadMetadataImpl;
 import org.apache.kafka.streams.processor.internals.TopologyMetadata;
 import org.apache.kafka.streams.state.HostInfo;
@@ -96,17 +90,8 @@ final class InstanceMetadata {
     private ThreadMetadata thread(StreamThread thread) {
         Clients clients = application.engine().orElseThrow().clients();
         ThreadStatus status = thread.status();
-        var tasks = new HashSet<TaskMetadata>();
-        for (StreamTask task : thread.runningTasks()) {
-            var committed = new HashMap<>(status.committed());
-            committed.keySet().retainAll(task.partitions());
-            tasks.add(new TaskMetadataImpl(
-                    new TaskId(task.id().subTopology(), task.id().partition()),
-                    Set.copyOf(task.partitions()),
-                    committed,
-                    Map.of(),
-                    Optional.empty()));
-        }
+        Set<TaskMetadata> tasks =
+                thread.assignedTasks().stream().map(LiveTaskMetadata::new).collect(Collectors.toSet());
         String waiting = status.joined() ? "PARTITIONS_ASSIGNED" : "STARTING";
         int number = thread.number();
         return new ThreadMetadataImpl(
@@ -122,27 +107,24 @@ final class InstanceMetadata {
 
     /** Returns the lag of each store's partitions. Those of running tasks stand at the end of their changelogs. */
     Map<String, Map<Integer, LagInfo>> lags() {
-        var progress = new HashMap<>(frontEnd.restoring.byChangelog);
-        List<TopicPartition> running = application.threads().stream()
-                .flatMap(thread -> thread.runningTasks().stream())
-                .flatMap(task -> task.graph().changelogs().keySet().stream()
-                        .map(topic -> new TopicPartition(topic, task.id().partition())))
-                .toList();
-        if (!running.isEmpty()) {
-            try (Admin admin = application.engine().orElseThrow().clients().admin()) {
-                ClientUtils.fetchEndOffsets(running, admin)
-                        .forEach((changelog, end) -> progress.put(
-                                changelog,
-                                new RestoreProgress.Progress(
-                                        frontEnd.topology.builder().storeForChangelogTopic(changelog.topic()),
-                                        end.offset(),
-                                        end.offset())));
-            }
+        var running = new HashMap<TopicPartition, Boolean>();
+        application.threads().stream()
+                .flatMap(thread -> thread.assignedTasks().stream())
+                .forEach(task -> task.changelogs().forEach(changelog -> running.put(changelog, task.running())));
+        var lags = new TreeMap<String, Map<Integer, LagInfo>>();
+        if (running.isEmpty()) {
+            return lags;
         }
         MethodHandle lagInfo = KafkaInternals.constructor(LagInfo.class, long.class, long.class);
-        var lags = new TreeMap<String, Map<Integer, LagInfo>>();
-        progress.forEach((changelog, at) -> lags.computeIfAbsent(at.store(), store -> new TreeMap<>())
-                .put(changelog.partition(), (LagInfo) KafkaInternals.call(lagInfo, at.offset(), at.endOffset())));
+        try (Admin admin = application.engine().orElseThrow().clients().admin()) {
+            ClientUtils.fetchEndOffsets(running.keySet(), admin).forEach((changelog, end) -> {
+                long offset =
+                        running.getOrDefault(changelog, false) ? end.offset() : frontEnd.restoring.offset(changelog);
+                String store = frontEnd.topology.builder().storeForChangelogTopic(changelog.topic());
+                lags.computeIfAbsent(store, first -> new TreeMap<>())
+                        .put(changelog.partition(), (LagInfo) KafkaInternals.call(lagInfo, offset, end.offset()));
+            });
+        }
         return lags;
     }
 }

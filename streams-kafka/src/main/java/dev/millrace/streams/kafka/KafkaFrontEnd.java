@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -45,8 +46,8 @@ final class KafkaFrontEnd implements FrontEnd {
     final Settings settings;
     final RestoreProgress restoring = new RestoreProgress();
 
-    /** Completes when the global stores are loaded, or the application has ended. */
-    final CompletableFuture<Void> opened = new CompletableFuture<>();
+    /** Completes when the global stores are loaded or the application has ended, or with the reason why they can't be loaded. */
+    final CompletableFuture<Optional<Throwable>> opened = new CompletableFuture<>();
 
     private final SuppliedClients clients;
     private final Time time;
@@ -86,6 +87,16 @@ final class KafkaFrontEnd implements FrontEnd {
     }
 
     @Override
+    public boolean hasPersistentStores() {
+        return topology.builder().hasPersistentStores();
+    }
+
+    @Override
+    public long wallClockMs() {
+        return time.milliseconds();
+    }
+
+    @Override
     public ClientSupplier clients() {
         return clients;
     }
@@ -107,10 +118,14 @@ final class KafkaFrontEnd implements FrontEnd {
             global = new GlobalThread(
                     environment(task -> scratch(processId).resolve("global")),
                     settings,
+                    restoring,
                     clients.globalConsumer(config));
-            global.start(closing, onFailure);
+            global.start(closing, failure -> {
+                opened.complete(Optional.of(failure));
+                onFailure.accept(failure);
+            });
         }
-        opened.complete(null);
+        opened.complete(Optional.empty());
     }
 
     private Path scratch(String processId) {
@@ -141,6 +156,6 @@ final class KafkaFrontEnd implements FrontEnd {
             global.close();
         }
         registry.close();
-        opened.complete(null);
+        opened.complete(Optional.empty());
     }
 }

@@ -73,7 +73,6 @@ record LocalQueries(StreamsApplication application, InternalTopologyBuilder topo
     }
 
     <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
-        requireKnown(request.getStoreName());
         var config = new QueryConfig(request.executionInfoEnabled());
         var result = new StateQueryResult<R>();
         if (topology.globalStateStores().containsKey(request.getStoreName())) {
@@ -109,7 +108,7 @@ record LocalQueries(StreamsApplication application, InternalTopologyBuilder topo
         return partitions;
     }
 
-    private void requireKnown(String name) {
+    void requireKnown(String name) {
         if (!topology.hasStore(name)) {
             throw new UnknownStateStoreException(
                     "The topology has no store " + name + ": choose one of " + topology.allStateStoreNames() + ".");

@@ -3,6 +3,8 @@ package dev.millrace.streams.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.kafka.node.Failures;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.StreamThread;
@@ -19,6 +21,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.ClientInstanceIds;
+import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KeyQueryMetadata;
@@ -138,15 +141,25 @@ public final class MillraceStreams extends KafkaStreams {
         lifecycle.requireCreated("setStandbyUpdateListener");
     }
 
-    /** Starts the application. If it has global stores, returns when these are loaded. */
+    /**
+     * Starts the application. If it has global stores, returns when these are loaded.
+     *
+     * @throws org.apache.kafka.streams.errors.StreamsException if they can't be loaded, or if stores can't use {@code state.dir}
+     */
     @Override
     @SuppressWarnings("UnsynchronizedOverridesSynchronized") // A close must get through while the stores load.
     public void start() {
         lifecycle.requireCreated("start");
-        application.start();
+        try {
+            application.start();
+        } catch (StreamsException e) {
+            throw Failures.toUser(e);
+        }
         lifecycle.started();
         if (frontEnd.topology.builder().hasGlobalStores()) {
-            frontEnd.opened.join();
+            frontEnd.opened.join().ifPresent(failure -> {
+                throw Failures.toUser(failure);
+            });
         }
     }
 
@@ -176,13 +189,22 @@ public final class MillraceStreams extends KafkaStreams {
     @Deprecated
     @SuppressWarnings({"UnsynchronizedOverridesSynchronized", "InlineMeSuggester"})
     public boolean close(KafkaStreams.CloseOptions options) {
-        return close((Duration) KafkaInternals.field(options, "timeout"));
+        return close((Duration) KafkaInternals.field(options, "timeout"), (Boolean)
+                KafkaInternals.field(options, "leaveGroup"));
     }
 
     @Override
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     public boolean close(org.apache.kafka.streams.CloseOptions options) {
-        return close(new CloseOptionsInternal(options).timeout().orElse(FOREVER));
+        var given = new CloseOptionsInternal(options);
+        return close(given.timeout().orElse(FOREVER), given.operation() == GroupMembershipOperation.LEAVE_GROUP);
+    }
+
+    private boolean close(Duration timeout, boolean leaveGroup) {
+        if (leaveGroup) {
+            application.threads().forEach(StreamThread::leaveForGood);
+        }
+        return close(timeout);
     }
 
     @Override
@@ -243,6 +265,7 @@ public final class MillraceStreams extends KafkaStreams {
 
     @Override
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
+        queries.requireKnown(request.getStoreName());
         if (state().hasStartedOrFinishedShuttingDown()) {
             throw new StreamsStoppedException("The state is " + state() + ": query another instance.");
         }

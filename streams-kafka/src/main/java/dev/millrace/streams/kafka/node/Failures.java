@@ -1,8 +1,10 @@
 package dev.millrace.streams.kafka.node;
 
+import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.RecordFailedException;
 import java.util.Objects;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TaskMigratedException;
 import org.apache.kafka.streams.errors.internals.FailedProcessingException;
@@ -48,12 +50,13 @@ public final class Failures {
 
     /** Returns the exception that Kafka Streams would show its user for a failure of the engine. */
     public static StreamsException toUser(Throwable failure) {
-        if (failure instanceof RecordFailedException) {
-            return failure.getCause() instanceof StreamsException shown
-                    ? shown
-                    : new StreamsException(failure.getMessage(), failure.getCause());
+        if (failure instanceof MissingTopicException) {
+            return new MissingSourceTopicException(failure.getMessage());
         }
-        return failure instanceof StreamsException shown ? shown : new StreamsException(failure.getMessage(), failure);
+        Throwable cause = failure instanceof dev.millrace.streams.errors.StreamsException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+        return cause instanceof StreamsException shown ? shown : new StreamsException(failure.getMessage(), cause);
     }
 
     static String place(ConsumerRecord<?, ?> record) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.StreamsConfig;
@@ -34,7 +35,7 @@ final class NodeOutput implements RecordCollector {
     private final dev.millrace.streams.process.RecordCollector collector;
     private final ProductionExceptionHandler handler;
 
-    /** False if every refusal fails the task, so that no record needs to be kept until its delivery. */
+    /** False if the engine treats each refusal as the handler would, so that no record needs to be kept until its delivery. */
     private final boolean handlesRefusals;
 
     private boolean closed;
@@ -155,7 +156,12 @@ final class NodeOutput implements RecordCollector {
 
     private void onRefusal(ProducerRecord<byte[], byte[]> record, ErrorHandlerContext origin, Exception refusal) {
         try {
-            respond(handler.handleError(origin, record, refusal), record.topic(), refusal);
+            ProductionExceptionHandler.Response response = handler.handleError(origin, record, refusal);
+            if (response.result() == ProductionExceptionHandler.Result.RETRY && refusal instanceof RetriableException) {
+                throw new DeliveryException(
+                        "A record was not delivered to " + record.topic() + ": " + refusal, refusal);
+            }
+            respond(response, record.topic(), refusal);
         } catch (RuntimeException e) {
             throw Failures.toEngine(e, context.taskId(), "writing to topic " + record.topic());
         }

@@ -29,10 +29,13 @@ import org.apache.kafka.streams.processor.internals.Task;
 import org.apache.kafka.streams.state.internals.CachedStateStore;
 import org.apache.kafka.streams.state.internals.TimeOrderedKeyValueBuffer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Owns the stores of one task. Files that a store writes itself may be ahead of the last commit, so each task starts without them. */
 final class TaskStores implements StateManager {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TaskStores.class);
     private static final MethodHandle READ_ONLY = KafkaInternals.method(
             KafkaInternals.type("processor.internals.AbstractReadOnlyDecorator"), "getReadOnlyStore", StateStore.class);
     private static final MethodHandle READ_WRITE = KafkaInternals.method(
@@ -72,6 +75,11 @@ final class TaskStores implements StateManager {
             if (Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1
                     && StoreReplacement.apply(store, tables)) {
                 caches.add(store);
+            } else if (store.persistent() && changelogFor(store.name()) == null) {
+                LOG.warn(
+                        "Store {} of task {} starts empty, since stores of its kind are rebuilt from a changelog: enable its logging.",
+                        store.name(),
+                        task);
             }
         }
     }

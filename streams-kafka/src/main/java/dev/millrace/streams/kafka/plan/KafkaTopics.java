@@ -170,6 +170,7 @@ public final class KafkaTopics implements TopicLayout {
 
     @Override
     public List<InternalTopic> internalTopics(Map<String, Integer> inputPartitions) {
+        inputPartitions.keySet().forEach(this::requireOneSource);
         var fixed = new HashMap<String, Integer>();
         inputPartitions.forEach((topic, count) -> fixed.merge(sourceName(topic), count, Math::max));
         repartitions.forEach((name, topic) -> topic.numberOfPartitions().ifPresent(count -> fixed.put(name, count)));
@@ -181,15 +182,22 @@ public final class KafkaTopics implements TopicLayout {
             sub.nonSourceChangelogTopics()
                     .forEach(topic -> topics.add(internal(topic, RepartitionCounts.widest(sub.sourceTopics, counts))));
         }
+        topics.removeIf(topic -> topic.partitions() == 0);
         return topics;
     }
 
-    private InternalTopic internal(InternalTopicConfig topic, int partitions) {
-        if (partitions == 0) {
-            throw new TopologyException(
-                    "The partitions of internal topic '" + topic.name() + "' are not known, since no topic matches "
-                            + byPattern.keySet() + ": create one before the start.");
+    private void requireOneSource(String topic) {
+        List<Pattern> matching = byPattern.keySet().stream()
+                .filter(pattern -> pattern.matcher(topic).matches())
+                .toList();
+        if (matching.size() > 1) {
+            String message = "Topic '" + topic + "' matches the patterns " + matching
+                    + ", but only one source can read it: change the patterns, or read it once and split the stream.";
+            throw new TopologyException(message, new org.apache.kafka.streams.errors.TopologyException(message));
         }
+    }
+
+    private InternalTopic internal(InternalTopicConfig topic, int partitions) {
         var given = new HashMap<String, String>();
         config.originalsWithPrefix(StreamsConfig.TOPIC_PREFIX)
                 .forEach((key, value) -> given.put(key, value.toString()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
+import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.MemoryStorage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -225,7 +226,7 @@ class StoreComparisonTest {
         // The heap is so small that the table moves into RocksDB on the way.
         var directory = new StateDirectory(folder.resolve("tables"), new MemoryBudget(1 << 24, 2000));
         try (var kafka = new StoreHost<>(builder, folder.resolve("kafka"), null);
-                var ours = new StoreHost<>(builder, folder.resolve("ours"), directory.openScratch())) {
+                var ours = new StoreHost<>(builder, folder.resolve("ours"), directory.open("log", new TaskId(0, 0)))) {
             for (int step = 0; step < STEPS; step++) {
                 Draw draw = Draw.of(random, step);
                 kafka.at(step);

@@ -1,0 +1,30 @@
+package dev.millrace.streams.runtime;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.streams.config.Settings;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientsTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "compression.type",
+                "producer.linger.ms",
+                "auto.offset.reset",
+                "main.consumer.max.poll.records",
+                "restore.consumer.fetch.min.bytes",
+                "admin.request.timeout.ms"
+            })
+    void refuses_a_wrong_value_by_the_name_of_its_setting(String key) {
+        Settings settings =
+                Settings.parse(Map.of("application.id", "app", "bootstrap.servers", "127.0.0.1:1", key, "wrong"));
+        assertThatThrownBy(() -> Clients.check(settings))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(key.replaceFirst(".*(producer|consumer|admin)[.]", ""));
+    }
+}
