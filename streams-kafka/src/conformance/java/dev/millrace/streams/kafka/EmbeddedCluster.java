@@ -26,10 +26,14 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     public final String bootstrap;
     public final Admin admin;
+    public final Producer<String, String> producer;
     private final Broker broker;
-    private final Producer<String, String> producer;
 
     public EmbeddedCluster(Path folder) {
+        this(folder, true);
+    }
+
+    public EmbeddedCluster(Path folder, boolean createsTopics) {
         String elsewhere = System.getProperty("millrace.conformance.bootstrap");
         broker = elsewhere != null
                 ? null
@@ -40,6 +44,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                         "PLAINTEXT://127.0.0.1:0",
                         "process.roles",
                         "broker,controller",
+                        "auto.create.topics.enable",
+                        Boolean.toString(createsTopics),
                         "group.initial.rebalance.delay.ms",
                         "0",
                         "offsets.topic.num.partitions",

@@ -48,7 +48,7 @@ class DocumentationTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"streams/coming-from-kafka-streams.md", "pipelines.md"})
+    @ValueSource(strings = {"streams/coming-from-kafka-streams.md", "streams/failures.md", "pipelines.md"})
     void the_snippets_compile(String page) throws IOException {
         assertThat(compilerMessages(page)).isEmpty();
     }
