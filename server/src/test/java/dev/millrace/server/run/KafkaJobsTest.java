@@ -18,7 +18,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.streams.Topology;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KafkaJobsTest {
 
-    private static final KafkaJob COPY =
-            (context, config) -> new Topology().addSource("source", "in").addSink("sink", "out", "source");
+    private static final KafkaJob COPY = (context, config) -> {
+        var builder = new StreamsBuilder();
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String())).to("out");
+        return builder.build();
+    };
 
     private final Logger log = Logger.getLogger(TopicSetup.class.getName());
     private final AtomicBoolean waiting = new AtomicBoolean();
@@ -68,7 +73,8 @@ class KafkaJobsTest {
 
             admin.createTopics(List.of(new NewTopic("in", 1, (short) 1))).all().get();
 
-            await().until(() -> application.state() == ApplicationState.RUNNING);
+            await().until(() -> application.state() != ApplicationState.REBALANCING);
+            assertThat(application.state()).isEqualTo(ApplicationState.RUNNING);
         }
     }
 }

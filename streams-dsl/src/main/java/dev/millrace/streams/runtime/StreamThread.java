@@ -186,7 +186,6 @@ public final class StreamThread implements Runnable {
             failure = e;
         } finally {
             closeClients();
-            publish();
             ended.countDown();
             listener.onEnd(this, failure);
         }

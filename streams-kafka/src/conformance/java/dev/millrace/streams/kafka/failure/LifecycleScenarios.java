@@ -52,6 +52,19 @@ final class LifecycleScenarios {
                             return List.of(afterHook.get());
                         }),
                 Scenario.onBoth(
+                        "an instance whose task can't start is never RUNNING",
+                        List.of(State.REBALANCING, State.PENDING_ERROR, State.ERROR),
+                        trial -> {
+                            trial.config.remove("default.key.serde");
+                            trial.fill(trial.in);
+                            KafkaStreams streams = trial.create(trial::copy);
+                            var states = new CopyOnWriteArrayList<State>();
+                            streams.setStateListener((next, before) -> states.add(next));
+                            streams.start();
+                            Trial.until(() -> states.contains(State.ERROR));
+                            return states;
+                        }),
+                Scenario.onBoth(
                         "the listener hears of a rebalance that takes a task away",
                         List.of(State.REBALANCING, State.RUNNING),
                         trial -> {
