@@ -37,12 +37,8 @@ final class Partitions {
         private final Map<TopicPartition, Mark> marks;
 
         private Move(List<SinkRecord> done, List<SinkRecord> later) {
-            for (SinkRecord record : done) {
-                (progress.isBeforeMark(record) ? ending : afterMark).add(record);
-            }
-            for (SinkRecord record : later) {
-                (progress.isBeforeMark(record) ? beforeMark : beginning).add(record);
-            }
+            progress.split(done, ending, afterMark);
+            progress.split(later, beforeMark, beginning);
             beforeMark.addAll(ending);
             afterMark.addAll(beginning);
             marks = Progress.after(afterMark);

@@ -88,6 +88,11 @@ final class Progress {
         return new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
     }
 
+    private static boolean isIn(TopicPartition partition, SinkRecord record) {
+        return partition.partition() == record.originalKafkaPartition()
+                && partition.topic().equals(record.originalTopic());
+    }
+
     /** Returns the offset to read from; null for the worker's. */
     @Nullable
     Long open(TopicPartition partition, SinkOffsets.Stored stored) {
@@ -115,10 +120,17 @@ final class Progress {
         return position(partition).mark;
     }
 
-    /** Returns whether the mark has passed a record. If it is to be written, it was left waiting. */
-    boolean isBeforeMark(SinkRecord record) {
-        Mark mark = mark(partition(record));
-        return mark != null && record.originalKafkaOffset() < mark.next();
+    /** Separates the records that their marks have passed, which were left waiting, from the others. */
+    void split(List<SinkRecord> records, List<SinkRecord> beforeMark, List<SinkRecord> others) {
+        TopicPartition partition = null;
+        Mark mark = null;
+        for (SinkRecord record : records) {
+            if (partition == null || !isIn(partition, record)) {
+                partition = partition(record);
+                mark = mark(partition);
+            }
+            (mark != null && record.originalKafkaOffset() < mark.next() ? beforeMark : others).add(record);
+        }
     }
 
     /** Notes a committed transaction. */
@@ -163,8 +175,11 @@ final class Progress {
      */
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
+        TopicPartition partition = null;
         for (SinkRecord record : records) {
-            TopicPartition partition = partition(record);
+            if (partition == null || !isIn(partition, record)) {
+                partition = partition(record);
+            }
             Position position = position(partition);
             long offset = record.originalKafkaOffset();
             if (position.reading == Reading.NORMAL && full.contains(partition)) {
@@ -271,8 +286,19 @@ final class Progress {
     /** Returns the marks after these records. */
     static Map<TopicPartition, Mark> after(List<SinkRecord> records) {
         Map<TopicPartition, Mark> after = new LinkedHashMap<>();
-        records.forEach(record -> after.merge(
-                partition(record), Mark.after(record), (one, other) -> other.next() > one.next() ? other : one));
+        TopicPartition partition = null;
+        Mark mark = null;
+        for (int i = records.size() - 1; i >= 0; i--) {
+            SinkRecord record = records.get(i);
+            if (partition == null
+                    || mark == null
+                    || !isIn(partition, record)
+                    || record.originalKafkaOffset() >= mark.next()) {
+                partition = partition(record);
+                mark = after.merge(
+                        partition, Mark.after(record), (one, other) -> other.next() > one.next() ? other : one);
+            }
+        }
         return after;
     }
 
