@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import static dev.millrace.connector.elasticsearch.Worker.ORDERS;
 import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static dev.millrace.connector.elasticsearch.Worker.committed;
@@ -40,7 +41,7 @@ class SinkIndexesTest {
 
     private final TestIndex index = new TestIndex(TestIndex.newName("orders"));
     private final Worker worker = Worker.tolerant();
-    private final LoggedWarnings warnings = new LoggedWarnings();
+    private final LoggedWarnings warnings = new LoggedWarnings(ElasticsearchSinkTask.class);
     private ElasticsearchSinkTask task;
     private long offset;
 
@@ -91,7 +92,7 @@ class SinkIndexesTest {
         write(ORDER, Map.of("at", "1950-01-01T00:00:00Z"));
         write(SchemaBuilder.struct().field("later", Schema.FLOAT64_SCHEMA).build(), Map.of("later", 0.1));
         assertThat(worker.reasons).isEmpty();
-        assertThat(warnings.lines).isEmpty();
+        assertThat(warnings.lines()).isEmpty();
         assertThat(find("{'term':{'price':1234567.89}}")).containsExactly("k0");
         assertThat(find("{'match':{'note':'call'}}")).containsExactly("k1");
         assertThat(find("{'term':{'at.nanos':'2024-03-01T10:00:00.000200Z'}}")).containsExactly("k3");
@@ -135,7 +136,7 @@ class SinkIndexesTest {
         start();
         write(ORDER, Map.of("price", "2.50", "at", "2024-03-01T10:00:00.000001Z", "extra", "[1]"));
         assertThat(source("k0")).isEqualTo("{'price':2.5,'note':null,'at':1709287200000001,'extra':'[1]'}");
-        assertThat(warnings.lines).singleElement().asString().contains("Field at", "new index");
+        assertThat(warnings.lines()).singleElement().asString().contains("Field at", "new index");
     }
 
     @Test
@@ -172,7 +173,7 @@ class SinkIndexesTest {
             return worker.setAside.size() == 2;
         });
         assertThat(worker.setAside).containsExactlyInAnyOrderElementsOf(moved);
-        assertThat(warnings.lines).singleElement().asString().contains("external.version.header");
+        assertThat(warnings.lines()).singleElement().asString().contains("external.version.header");
     }
 
     @Test
@@ -189,7 +190,7 @@ class SinkIndexesTest {
             task.stop();
         }
         assertThat(worker.reasons).isEmpty();
-        assertThat(warnings.lines).isEmpty();
+        assertThat(warnings.lines()).isEmpty();
     }
 
     @ParameterizedTest
@@ -204,7 +205,7 @@ class SinkIndexesTest {
         send(method, block, "");
         start();
         task.put(List.of(record(0, "a", Map.of("n", 0.5))));
-        await().until(() -> !warnings.lines.isEmpty());
+        await().until(() -> !warnings.lines().isEmpty());
         assertThat(committed(task, 1)).isZero();
         send(method, release, body);
         awaitCommitted(task, 1);

@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static dev.millrace.connector.elasticsearch.Worker.committed;
 import static dev.millrace.connector.elasticsearch.Worker.record;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ElasticsearchSinkTaskTest {
 
     private final Worker worker = Worker.tolerant();
-    private final LoggedWarnings warnings = new LoggedWarnings();
+    private final LoggedWarnings warnings = new LoggedWarnings(ElasticsearchSinkTask.class);
     private FakeElasticsearch cluster;
     private ElasticsearchSinkTask task;
 
@@ -114,7 +115,7 @@ class ElasticsearchSinkTaskTest {
         start();
         put(record(0, "a", Map.of("n", 1)), record(1, "b", Map.of("n", 2)));
         assertThat(cluster.documents("orders")).hasSize(2);
-        assertThat(warnings.lines).singleElement().asString().contains("index orders", "view_index_metadata");
+        assertThat(warnings.lines()).singleElement().asString().contains("index orders", "view_index_metadata");
     }
 
     @Test
@@ -247,7 +248,7 @@ class ElasticsearchSinkTaskTest {
             task.put(records.subList(resumeAt, records.size()));
             awaitCommitted(task, 20_000);
             assertThat(cluster.documents("orders")).as("seed %s", seed).isEqualTo(expected);
-            assertThat(warnings.lines).as("seed %s", seed).noneMatch(line -> line.contains("version"));
+            assertThat(warnings.lines()).as("seed %s", seed).noneMatch(line -> line.contains("version"));
             assertThat(worker.setAside).isEmpty();
         }
     }
