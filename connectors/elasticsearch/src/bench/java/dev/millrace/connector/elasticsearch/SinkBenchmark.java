@@ -87,7 +87,7 @@ class SinkBenchmark {
 
     private void ingester(String index) throws IOException {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(Map.of("connection.url", RealElasticsearch.url()));
-        ElasticsearchClient client = Cluster.connect(config.connection());
+        ElasticsearchClient client = Cluster.typed(Cluster.restClient(config.connection()));
         try (BulkIngester<Void> ingester = BulkIngester.of(bulk -> bulk.client(client)
                 .maxOperations(config.bulk().size())
                 .maxConcurrentRequests(config.bulk().inFlight()))) {

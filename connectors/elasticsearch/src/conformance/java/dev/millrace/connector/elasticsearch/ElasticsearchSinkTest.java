@@ -31,8 +31,8 @@ class ElasticsearchSinkTest {
 
     private Map<String, JsonNode> documents() throws IOException {
         Map<String, JsonNode> documents = new HashMap<>();
-        ElasticsearchClient client = Cluster.connect(
-                new ElasticsearchSinkConfig(Map.of("connection.url", url, "read.timeout.ms", "60000")).connection());
+        ElasticsearchClient client = Cluster.typed(Cluster.restClient(
+                new ElasticsearchSinkConfig(Map.of("connection.url", url, "read.timeout.ms", "60000")).connection()));
         try {
             client.indices().refresh(refresh -> refresh.index(index));
             client.search(search -> search.index(index).size(10_000), JsonNode.class)

@@ -280,6 +280,31 @@ class ElasticsearchSourceTest {
                 .containsExactlyInAnyOrderElementsOf(documents(0, 500, "").keySet());
     }
 
+    private SourceWorker refused(String text, String type, String reason) throws IOException {
+        TestIndex index = index(TestIndex.newName("orders"), 1, NUMBER);
+        index.put(documents(0, 2, ""));
+        FaultyProxy proxy = new FaultyProxy(RealElasticsearch.url(), number -> Fault.NONE);
+        opened.add(proxy);
+        proxy.refuse(text, type, reason);
+        return worker(index.name, "connection.url", proxy.url()).start(1);
+    }
+
+    @Test
+    void a_version_that_can_not_be_asked_for_vectors_is_read() throws Exception {
+        SourceWorker worker = refused(
+                "exclude_vectors", "parsing_exception", "Unknown key for a VALUE_BOOLEAN in [exclude_vectors].");
+        assertThat(ids(worker.readAll())).containsExactly("d0", "d1");
+    }
+
+    @Test
+    void an_index_without_sequence_numbers_fails_with_the_remedy() throws Exception {
+        SourceWorker worker = refused(
+                "_seq_no",
+                "illegal_argument_exception",
+                "not possible when [index.disable_sequence_numbers] is [true]");
+        assertThatThrownBy(worker::readAll).hasMessageContainingAll("has no sequence numbers", "index.names");
+    }
+
     @Test
     void a_task_stops_while_the_cluster_does_not_answer() throws Exception {
         TestIndex index = index(TestIndex.newName("orders"), 1, NUMBER);

@@ -1,6 +1,5 @@
 package dev.millrace.connector.elasticsearch;
 
-import dev.millrace.connector.contract.LoggedWarnings;
 import static dev.millrace.connector.elasticsearch.Worker.ORDERS;
 import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static dev.millrace.connector.elasticsearch.Worker.committed;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.ValueException;

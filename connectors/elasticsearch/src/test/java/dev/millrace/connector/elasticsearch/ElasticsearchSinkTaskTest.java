@@ -1,6 +1,5 @@
 package dev.millrace.connector.elasticsearch;
 
-import dev.millrace.connector.contract.LoggedWarnings;
 import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static dev.millrace.connector.elasticsearch.Worker.committed;
 import static dev.millrace.connector.elasticsearch.Worker.record;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.elasticsearch.FakeElasticsearch.Fault;
 import java.io.IOException;
 import java.util.ArrayList;

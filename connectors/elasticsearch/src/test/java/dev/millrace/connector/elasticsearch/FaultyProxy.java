@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,6 +59,7 @@ final class FaultyProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicInteger requests = new AtomicInteger();
+    private final Map<String, Object> refusals = new ConcurrentHashMap<>();
     private final HttpServer server;
     private final String target;
     private final IntFunction<Fault> faults;
@@ -76,6 +78,11 @@ final class FaultyProxy implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
+    /** Refuses each request that has a text in its body, as another version of Elasticsearch would. */
+    void refuse(String text, String type, String reason) {
+        refusals.put(text, Map.of("error", Map.of("type", type, "reason", reason)));
+    }
+
     int requests() {
         return requests.get();
     }
@@ -83,6 +90,12 @@ final class FaultyProxy implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
+            for (Map.Entry<String, Object> refusal : refusals.entrySet()) {
+                if (new String(body, StandardCharsets.UTF_8).contains(refusal.getKey())) {
+                    respond(exchange, 400, JSON.writeValueAsBytes(refusal.getValue()));
+                    return;
+                }
+            }
             Fault fault = faults.apply(requests.incrementAndGet());
             if (fault == Fault.LOST_REQUEST) {
                 return;

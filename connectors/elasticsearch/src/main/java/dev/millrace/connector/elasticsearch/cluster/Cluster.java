@@ -26,11 +26,6 @@ public final class Cluster {
 
     private Cluster() {}
 
-    /** @throws SettingException when a key store or trust store can't be read */
-    public static ElasticsearchClient connect(ConnectionConfig config) {
-        return typed(restClient(config));
-    }
-
     /** Returns the typed client for a connection. */
     public static ElasticsearchClient typed(RestClient client) {
         return new ElasticsearchClient(new RestClientTransport(client, new JacksonJsonpMapper()));

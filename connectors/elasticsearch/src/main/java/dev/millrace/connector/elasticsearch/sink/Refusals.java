@@ -34,9 +34,8 @@ public final class Refusals {
         if (reporter != null) {
             report(reporter, record, message);
         } else if (malformed == Malformed.FAIL) {
-            throw new ConnectException(
-                    message + "; correct the record or the index's mapping, or set errors.tolerance=all"
-                            + " and errors.deadletterqueue.topic.name to set such records aside");
+            throw new ConnectException(message + "; correct that, or set errors.tolerance=all"
+                    + " and errors.deadletterqueue.topic.name to set such records aside");
         } else if (malformed == Malformed.WARN) {
             LOG.warn("Record skipped: {}", message);
         }
