@@ -88,7 +88,9 @@ enum Kind {
         }
         return switch (this) {
             case FLOAT -> row.getObject(column);
-            case INT, DECIMAL -> number(row.getObject(column) instanceof Double real ? real.toString() : text);
+            case INT, DECIMAL -> 
+                    // SQLite writes a REAL with 15 digits.
+                    text.matches("[-+.0-9Ee]+") ? number(row.getObject(column)) : text;
             case TIME -> withoutZeros(text);
             case TIMESTAMP ->
                 row.getObject(column) instanceof OffsetDateTime moment
@@ -103,8 +105,8 @@ enum Kind {
         return bytes == null ? null : HexFormat.of().formatHex(bytes);
     }
 
-    private static Object number(String text) {
-        return text.matches("[-+.0-9Ee]+") ? new BigDecimal(text).stripTrailingZeros() : text;
+    private static BigDecimal number(Object value) {
+        return new BigDecimal(value.toString()).stripTrailingZeros();
     }
 
     private static String withoutZeros(String time) {

@@ -87,8 +87,8 @@ class RoundTripTest {
         // The default field of a time has milliseconds, and its warning would excuse any change of the column.
         List<String> faults = faults(type, "defaults", reports, !type.hasTimeOfDay());
         if (type.hasTimeOfDay()) {
-            Map<String, String> finer = Map.of("timestamp.granularity", "micros_iso_datetime_string");
-            faults.addAll(faults(type, "microseconds", trips(type, finer), true));
+            Map<String, String> finer = Map.of("timestamp.granularity", "exact");
+            faults.addAll(faults(type, "exact", trips(type, finer), true));
         }
         assertThat(faults).as("%s, seed %d", type, SEED).isEmpty();
     }

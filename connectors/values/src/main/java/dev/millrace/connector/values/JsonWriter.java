@@ -54,7 +54,7 @@ public final class JsonWriter {
         try {
             if (value == null) {
                 json.writeNull();
-            } else if (value instanceof String text) {
+            } else if (value instanceof String text && ValueText.isOwnText(schema)) {
                 writeText(json, schema, text);
             } else if (!ValueText.isNested(value)) {
                 writeScalar(json, ConnectValues.toJava(schema, value));

@@ -61,11 +61,8 @@ public final class Numbers {
         if (special != null) {
             throw new ValueException("is " + special + ", which only a float can hold");
         }
-        if (value instanceof Double number) {
-            return shortest(number.doubleValue());
-        }
-        if (value instanceof Float number) {
-            return shortest(number.floatValue());
+        if (value instanceof Double || value instanceof Float) {
+            return shortest((Number) value);
         }
         if (value instanceof String text) {
             return parse(text);
@@ -212,12 +209,14 @@ public final class Numbers {
     }
 
     /** Before Java 19, {@code Double.toString} writes 2e23 as 1.9999999999999998E23. */
-    private static BigDecimal shortest(double number) {
-        return new BigDecimal(NumberOutput.toString(number, true));
+    static String shortestText(Number floating) {
+        return floating instanceof Float number
+                ? NumberOutput.toString(number.floatValue(), true)
+                : NumberOutput.toString(floating.doubleValue(), true);
     }
 
-    private static BigDecimal shortest(float number) {
-        return new BigDecimal(NumberOutput.toString(number, true));
+    private static BigDecimal shortest(Number floating) {
+        return new BigDecimal(shortestText(floating));
     }
 
     private static boolean roundsTo(double number, BigDecimal decimal) {

@@ -16,7 +16,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
-/** Writes values as text: times in ISO 8601, bytes in Base64, nested values as JSON. Text stays as it is. Immutable. */
+/** Writes values as text: times in ISO 8601, bytes in Base64, nested values as JSON. Immutable. */
 public final class ValueText {
 
     /** The form for documents: numbers may have an exponent, moments are in UTC, and 10:15:00 is 10:15. */
@@ -36,13 +36,19 @@ public final class ValueText {
 
     /** Writes the value of a record, or a Java value without a schema. */
     public String of(@Nullable Schema schema, Object value) throws ValueException {
-        if (value instanceof String text) {
+        if (value instanceof String text && isOwnText(schema)) {
             return text;
         }
         if (isNested(value)) {
             return new JsonWriter(this).text(schema, value);
         }
         return scalar(ConnectValues.toJava(schema, value));
+    }
+
+    /** Returns whether a string of this schema is written as it is. Debezium's ISO types have a Z that is no zone. */
+    public static boolean isOwnText(@Nullable Schema schema) {
+        LogicalType type = LogicalType.of(schema);
+        return type != LogicalType.ISO_DATE && type != LogicalType.ISO_TIME && type != LogicalType.ISO_TIMESTAMP;
     }
 
     /** Returns whether a value has parts. Debezium's decimal with a variable scale is a struct, and has none. */
@@ -56,12 +62,12 @@ public final class ValueText {
         if (value instanceof byte[] bytes) {
             return Base64.getEncoder().encodeToString(bytes);
         }
+        if (value instanceof Double || value instanceof Float) {
+            String text = Numbers.shortestText((Number) value);
+            return zone == null || text.indexOf('E') < 0 ? text : new BigDecimal(text).toPlainString();
+        }
         if (zone == null) {
             return String.valueOf(value);
-        }
-        if (value instanceof Double || value instanceof Float) {
-            String text = value.toString();
-            return text.indexOf('E') < 0 ? text : Numbers.toDecimal(value).toPlainString();
         }
         if (value instanceof BigDecimal) {
             return Numbers.toDecimal(value).toPlainString();

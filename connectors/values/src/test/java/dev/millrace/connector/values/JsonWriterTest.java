@@ -29,6 +29,19 @@ class JsonWriterTest {
     }
 
     @Test
+    void a_time_without_a_zone_gets_none() throws ValueException {
+        Schema time = LogicalType.ISO_TIME.builder().build();
+
+        assertThat(ValueText.plain(ZoneId.of("UTC")).of(time, "10:15:30.5Z")).isEqualTo("10:15:30.5");
+        assertThat(new JsonWriter(ValueText.COMPACT).text(time, "10:15:30Z")).isEqualTo("\"10:15:30\"");
+    }
+
+    @Test
+    void a_float_has_its_shortest_text() throws ValueException {
+        assertThat(ValueText.COMPACT.of(null, 2e23)).isEqualTo("2.0E23");
+    }
+
+    @Test
     void a_number_that_json_lacks_can_be_refused() {
         JsonWriter writer = new JsonWriter(ValueText.COMPACT, Option.FINITE_NUMBERS);
 

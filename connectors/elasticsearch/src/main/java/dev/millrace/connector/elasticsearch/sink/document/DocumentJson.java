@@ -180,7 +180,7 @@ public final class DocumentJson {
             warn(field, "so it gets Debezium's encoding instead of a date, time or decimal; write to a new index");
             return value instanceof Struct parts ? struct(parts, field) : value;
         }
-        if (value instanceof String text && logical != LogicalType.ISO_DATE) {
+        if (value instanceof String text && ValueText.isOwnText(schema)) {
             return logical == LogicalType.JSON ? document(text, field) : text;
         }
         Object converted = ConnectValues.toJava(schema, value);
