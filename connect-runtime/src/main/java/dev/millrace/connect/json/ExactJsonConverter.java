@@ -72,8 +72,11 @@ public final class ExactJsonConverter extends JsonConverter {
             throw new DataException("schema.content is not JSON: correct it", e);
         }
         String part = config.type().getName();
-        reader = new ValueReader(new Place(part, readsEnvelopes()), config.replaceNullWithDefault());
-        writer = new ValueWriter(new Place(part, config.schemasEnabled()), config);
+        var defaults = new NullDefaults(
+                config.replaceNullWithDefault(),
+                settings.containsKey(JsonConverterConfig.REPLACE_NULL_WITH_DEFAULT_CONFIG));
+        reader = new ValueReader(new Place(part, readsEnvelopes()), defaults);
+        writer = new ValueWriter(new Place(part, config.schemasEnabled()), config, defaults);
     }
 
     private boolean readsEnvelopes() {

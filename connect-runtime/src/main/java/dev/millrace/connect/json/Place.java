@@ -15,6 +15,11 @@ record Place(String part, boolean enveloped) {
 
     /** Returns the error for the current field. {@code problem} is the rest of the sentence, without the field's content. */
     DataException refuse(JsonStreamContext context, String problem) {
+        return new DataException(name(context) + " " + problem);
+    }
+
+    /** Returns the start of a sentence about the current field. */
+    String name(JsonStreamContext context) {
         Deque<String> names = new ArrayDeque<>();
         for (JsonStreamContext level = context; level != null; level = level.getParent()) {
             if (level.inObject() && level.getCurrentName() != null) {
@@ -24,7 +29,6 @@ record Place(String part, boolean enveloped) {
         if (enveloped) {
             names.pollFirst();
         }
-        return new DataException(
-                (names.isEmpty() ? "The " : "Field " + String.join(".", names) + " of the ") + part + " " + problem);
+        return (names.isEmpty() ? "The " : "Field " + String.join(".", names) + " of the ") + part;
     }
 }

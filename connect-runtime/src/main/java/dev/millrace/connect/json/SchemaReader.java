@@ -37,7 +37,8 @@ final class SchemaReader {
         if (json.has("default")) {
             try (JsonParser value = json.get("default").traverse()) {
                 value.nextToken();
-                var reader = new ValueReader(new Place("default in " + title, false), replaceNullWithDefault);
+                var reader = new ValueReader(
+                        new Place("default in " + title, false), new NullDefaults(replaceNullWithDefault, true));
                 schema.defaultValue(reader.read(value, schema));
             }
         }

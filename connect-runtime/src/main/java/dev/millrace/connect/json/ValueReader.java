@@ -21,18 +21,18 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a JSON value as Connect's data: exactly, or with a {@link DataException} that names the field. Immutable. */
+/** Reads a JSON value as Connect's data: exactly, or with a {@link DataException} that names the field. Thread-safe. */
 final class ValueReader {
 
     private static final long DAY_MS = 86_400_000;
     private static final Object ABSENT = new Object();
 
     private final Place place;
-    private final boolean replaceNullWithDefault;
+    private final NullDefaults defaults;
 
-    ValueReader(Place place, boolean replaceNullWithDefault) {
+    ValueReader(Place place, NullDefaults defaults) {
         this.place = place;
-        this.replaceNullWithDefault = replaceNullWithDefault;
+        this.defaults = defaults;
     }
 
     /** Reads the value that starts at the current token, and leaves the parser at its last token. */
@@ -65,7 +65,7 @@ final class ValueReader {
             if (!allowsNull(schema)) {
                 throw refuse(json, "is null, but is required: make it optional in the schema");
             }
-            return forNull(schema);
+            return defaults.forNull(schema, place, json.getParsingContext());
         }
         return switch (Objects.requireNonNullElse(schema.name(), "")) {
             case Decimal.LOGICAL_NAME -> decimal(json, schema);
@@ -101,11 +101,7 @@ final class ValueReader {
     }
 
     private boolean allowsNull(Schema schema) {
-        return schema.isOptional() || forNull(schema) != null;
-    }
-
-    private @Nullable Object forNull(Schema schema) {
-        return replaceNullWithDefault ? schema.defaultValue() : null;
+        return schema.isOptional() || defaults.forAbsent(schema) != null;
     }
 
     private static boolean isLong(JsonParser json) throws IOException {
@@ -228,7 +224,7 @@ final class ValueReader {
             if (value == ABSENT && !allowsNull(field.schema())) {
                 throw refuse(json, "lacks the required field " + field.name() + ": make it optional in the schema");
             }
-            struct.put(field, value == ABSENT ? forNull(field.schema()) : value);
+            struct.put(field, value == ABSENT ? defaults.forAbsent(field.schema()) : value);
         }
         return struct;
     }

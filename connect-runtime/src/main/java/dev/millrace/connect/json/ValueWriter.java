@@ -22,15 +22,17 @@ import org.apache.kafka.connect.json.DecimalFormat;
 import org.apache.kafka.connect.json.JsonConverterConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Writes Connect's data as Kafka's JSON converter does, and also large numbers without a schema. Immutable. */
+/** Writes Connect's data as Kafka's JSON converter does, and also large numbers without a schema. Thread-safe. */
 final class ValueWriter {
 
     private final Place place;
     private final JsonConverterConfig config;
+    private final NullDefaults defaults;
 
-    ValueWriter(Place place, JsonConverterConfig config) {
+    ValueWriter(Place place, JsonConverterConfig config, NullDefaults defaults) {
         this.place = place;
         this.config = config;
+        this.defaults = defaults;
     }
 
     void write(JsonGenerator json, @Nullable Schema schema, @Nullable Object value) throws IOException {
@@ -44,8 +46,9 @@ final class ValueWriter {
     }
 
     private void writeNull(JsonGenerator json, @Nullable Schema schema) throws IOException {
-        if (schema != null && schema.defaultValue() != null && config.replaceNullWithDefault()) {
-            withSchema(json, schema, schema.defaultValue());
+        Object replacement = schema == null ? null : defaults.forNull(schema, place, json.getOutputContext());
+        if (replacement != null) {
+            write(json, schema, replacement);
         } else if (schema == null || schema.isOptional()) {
             json.writeNull();
         } else {

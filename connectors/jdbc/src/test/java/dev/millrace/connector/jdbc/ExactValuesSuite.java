@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.assertj.core.api.SoftAssertions;
@@ -211,6 +212,22 @@ abstract class ExactValuesSuite {
         }
         assertThat(sink.texts("SELECT id, price FROM orders ORDER BY id")).containsExactly("1.00 0.13", "2.00 0.30");
         assertThat(worker.reasons).singleElement().asString().contains("is part of the primary key");
+    }
+
+    @Test
+    void a_default_in_place_of_null_gets_one_warning() {
+        sink.database.execute("CREATE TABLE orders (id INT PRIMARY KEY, tier VARCHAR(9))");
+        Schema tier = SchemaBuilder.string().optional().defaultValue("basic").build();
+
+        try (LoggedWarnings warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            upserts()
+                    .put(List.of(
+                            record(0, "id", INT32_SCHEMA, 1, "tier", tier, null),
+                            record(1, "id", INT32_SCHEMA, 2, "tier", tier, null)));
+
+            assertThat(sink.texts("SELECT tier FROM orders")).containsExactly("basic", "basic");
+            assertThat(warnings.lines()).singleElement().asString().contains("tier", "replace.null.with.default");
+        }
     }
 
     @Test

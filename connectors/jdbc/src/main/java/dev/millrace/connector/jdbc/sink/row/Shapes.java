@@ -6,7 +6,9 @@ import dev.millrace.connector.jdbc.sink.row.Shape.Source;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.TimeText;
 import dev.millrace.connector.values.Times;
 import dev.millrace.connector.values.ValueException;
@@ -18,9 +20,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.ConnectSchema;
@@ -30,9 +34,16 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides which parts of a record go to which columns. Parts without a schema have the types of the settings or of the table. */
 final class Shapes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Shapes.class);
+
+    /** The fields whose default has replaced a null. */
+    private final Set<String> defaulted = new HashSet<>();
 
     private final RowRules rules;
     private final RowRules.Fields fields;
@@ -176,11 +187,24 @@ final class Shapes {
         Map<String, Input> inputs = new LinkedHashMap<>();
         for (Field field : schema.fields()) {
             Source source = fields.defaults()
-                    ? record -> ((Struct) part.apply(record)).get(field)
+                    ? record -> withDefault((Struct) part.apply(record), field)
                     : record -> ((Struct) part.apply(record)).getWithoutDefault(field.name());
             inputs.put(field.name(), typed(field.name(), field.schema(), source));
         }
         return inputs;
+    }
+
+    private @Nullable Object withDefault(Struct struct, Field field) {
+        Object value = Fields.value(struct, field);
+        if (value != null || field.schema().defaultValue() == null) {
+            return value;
+        }
+        if (defaulted.add(field.name())) {
+            LOG.warn(
+                    "Field {} is null and is written as its default; replace.null.with.default=false keeps nulls.",
+                    Printable.line(field.name()));
+        }
+        return field.schema().defaultValue();
     }
 
     private Map<String, Input> entriesOf(Map<?, ?> value, TableName wanted) throws RowException {
