@@ -51,10 +51,13 @@ public enum LogicalType {
     JSON("io.debezium.data.Json", Schema.Type.STRING, ValueType.JSON, 0),
     UUID("io.debezium.data.Uuid", Schema.Type.STRING, ValueType.UUID, 0);
 
-    /** The numbers that Debezium takes from PostgreSQL's driver for the timestamps infinity and -infinity. */
+    /** Debezium's timestamps infinity and -infinity; it sends the extremes of int64 where these overflow. */
     private static final long INFINITY = 9_223_372_036_825_200_000L;
 
     private static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;
+    private static final long INFINITE_DAY = LocalDate.of(5_877_611, 6, 21).toEpochDay();
+    private static final long NEGATIVE_INFINITE_DAY =
+            LocalDate.of(-5_877_611, 6, 22).toEpochDay();
     private static final long MS_PER_DAY = 86_400_000;
     private static final String SCALE = "scale";
     private static final String UNSCALED = "value";
@@ -150,7 +153,7 @@ public enum LogicalType {
                 case CONNECT_DATE -> new Date(epochDay(value) * MS_PER_DAY);
                 case CONNECT_TIME -> new Date(sinceMidnight(value));
                 case CONNECT_TIMESTAMP -> new Date(sinceEpoch(value));
-                case DATE -> Integer.valueOf(epochDay(value));
+                case DATE -> Integer.valueOf(Times.isInfinite(value) ? (int) infinity(value) : epochDay(value));
                 case TIME -> Integer.valueOf(Math.toIntExact(sinceMidnight(value)));
                 case MICRO_TIME, NANO_TIME -> Long.valueOf(sinceMidnight(value));
                 case TIMESTAMP, MICRO_TIMESTAMP, NANO_TIMESTAMP ->
@@ -173,6 +176,9 @@ public enum LogicalType {
     }
 
     private Object ofCount(Schema schema, long count) throws ValueException {
+        if (isInfinite(count)) {
+            return count > 0 ? Times.INFINITY : Times.NEGATIVE_INFINITY;
+        }
         try {
             return switch (valueType(schema)) {
                 case DATE -> LocalDate.ofEpochDay(count);
@@ -185,10 +191,16 @@ public enum LogicalType {
         }
     }
 
+    private boolean isInfinite(long count) {
+        return switch (this) {
+            case DATE -> count == INFINITE_DAY || count == NEGATIVE_INFINITE_DAY;
+            case TIMESTAMP, MICRO_TIMESTAMP, NANO_TIMESTAMP ->
+                count == INFINITY || count == NEGATIVE_INFINITY || count == Long.MAX_VALUE || count == Long.MIN_VALUE;
+            default -> false;
+        };
+    }
+
     private Object timestamp(Schema schema, long count) {
-        if (this != CONNECT_TIMESTAMP && (count == INFINITY || count == NEGATIVE_INFINITY)) {
-            return count > 0 ? Times.INFINITY : Times.NEGATIVE_INFINITY;
-        }
         Instant instant = Instant.EPOCH.plus(count, unit());
         return valueType(schema) == ValueType.TIMESTAMP ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     }
@@ -233,8 +245,12 @@ public enum LogicalType {
         return Math.toIntExact(Times.toDate(value, ZoneOffset.UTC).toEpochDay());
     }
 
-    private static long infinity(Object text) {
-        return text.toString().startsWith("-") ? NEGATIVE_INFINITY : INFINITY;
+    private long infinity(Object text) {
+        boolean isNegative = text.toString().startsWith("-");
+        if (this == DATE) {
+            return isNegative ? NEGATIVE_INFINITE_DAY : INFINITE_DAY;
+        }
+        return isNegative ? NEGATIVE_INFINITY : INFINITY;
     }
 
     private static String zoned(OffsetTime time) {

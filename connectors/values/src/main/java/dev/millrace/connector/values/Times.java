@@ -20,7 +20,7 @@ import java.util.List;
  */
 public final class Times {
 
-    /** PostgreSQL's timestamp after all others, which {@code java.time} does not have. */
+    /** PostgreSQL's date and timestamp after all others, which {@code java.time} does not have. */
     public static final String INFINITY = "infinity";
 
     public static final String NEGATIVE_INFINITY = "-infinity";

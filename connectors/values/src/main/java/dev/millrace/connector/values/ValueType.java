@@ -20,7 +20,7 @@ public enum ValueType {
     UUID,
     /** A {@code byte[]}. */
     BYTES,
-    /** A {@code LocalDate}. */
+    /** A {@code LocalDate}, or the text of {@linkplain Times#isInfinite an infinity}. */
     DATE,
     /** A {@code LocalTime}. */
     TIME,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +29,7 @@ class ConnectValuesTest {
             MICRO_TIMESTAMP | 1709287200123456     | 2024-03-01T10:00:00.123456
             MICRO_TIMESTAMP | 9223372036825200000  | infinity
             TIMESTAMP       | -9223372036832400000 | -infinity
-            NANO_TIMESTAMP  | -9223372036854775808 | 1677-09-21T00:12:43.145224192
+            NANO_TIMESTAMP  | -9223372036854775807 | 1677-09-21T00:12:43.145224193
             MICRO_DURATION  | 7200000000           | PT2H
             NANO_DURATION   | -1                   | PT-0.000000001S
             """)
@@ -48,6 +49,19 @@ class ConnectValuesTest {
         assertThat(ConnectValues.toJava(debezium, 0L)).isEqualTo(LocalDateTime.of(1970, 1, 1, 0, 0));
         assertThat(ValueType.of(millrace)).isEqualTo(ValueType.TIMESTAMP);
         assertThat(ConnectValues.toJava(millrace, 0L)).isEqualTo(Instant.EPOCH);
+    }
+
+    @Test
+    void the_infinities_of_debezium_are_no_dates() throws ValueException {
+        Schema date = LogicalType.DATE.builder();
+        Schema timestamp = LogicalType.MICRO_TIMESTAMP.builder();
+
+        assertThat(ConnectValues.toJava(date, LocalDate.parse("+5877611-06-21").toEpochDay()))
+                .isEqualTo("infinity");
+        assertThat(ConnectValues.toJava(date, ConnectValues.toConnect(date, "-infinity")))
+                .isEqualTo("-infinity");
+        assertThat(ConnectValues.toJava(timestamp, Long.MAX_VALUE)).isEqualTo("infinity");
+        assertThat(ConnectValues.toJava(timestamp, Long.MIN_VALUE)).isEqualTo("-infinity");
     }
 
     @Test
