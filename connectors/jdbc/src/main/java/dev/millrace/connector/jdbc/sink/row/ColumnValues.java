@@ -194,7 +194,8 @@ final class ColumnValues {
         if (size > 0 && text.length() > size && text.codePointCount(0, text.length()) > size) {
             throw new ValueException("is longer than the " + size + " characters that the column holds");
         }
-        if (column.kind() == Kind.PADDED_TEXT && text.endsWith(" ") && text.codePointCount(0, text.length()) < size) {
+        // H2 pads to a number of UTF-16 units, the others to a number of code points.
+        if (column.kind() == Kind.PADDED_TEXT && text.endsWith(" ") && text.length() < size) {
             throw new ValueException("ends in a blank, which a column of type " + column.name()
                     + " can't tell from its padding; use VARCHAR");
         }
