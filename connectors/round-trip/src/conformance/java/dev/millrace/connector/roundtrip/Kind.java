@@ -88,9 +88,9 @@ enum Kind {
         }
         return switch (this) {
             case FLOAT -> row.getObject(column);
-            case INT, DECIMAL -> 
-                    // SQLite writes a REAL with 15 digits.
-                    text.matches("[-+.0-9Ee]+") ? number(row.getObject(column)) : text;
+            case INT, DECIMAL ->
+                // SQLite writes a REAL with 15 digits.
+                text.matches("[-+.0-9Ee]+") ? number(row.getObject(column)) : text;
             case TIME -> withoutZeros(text);
             case TIMESTAMP ->
                 row.getObject(column) instanceof OffsetDateTime moment

@@ -99,7 +99,6 @@ final class Tasks {
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
-                .atMost(Duration.ofMinutes(2))
                 .until(step);
     }
 

@@ -3,6 +3,9 @@ package dev.millrace.connector.roundtrip;
 import static dev.millrace.connector.roundtrip.Database.COLUMN;
 
 import dev.millrace.connect.json.ExactJsonConverter;
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.csv.CsvSinkConnector;
+import dev.millrace.connector.elasticsearch.ElasticsearchSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSourceConnector;
 import dev.millrace.connector.roundtrip.Outcome.Result;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Schema;
@@ -143,14 +147,21 @@ final class Trip {
     private Map<Sample, Outcome> over(Way way) throws Exception {
         String origin = name + "_origin";
         String end = name + "_end";
-        try (Warnings warnings = new Warnings()) {
+        try (var jdbc = new LoggedWarnings(JdbcSinkConnector.class);
+                var csv = new LoggedWarnings(CsvSinkConnector.class);
+                var elasticsearch = new LoggedWarnings(ElasticsearchSinkConnector.class)) {
             home.create(origin, type);
             home.create(end, type);
             home.insert(origin, samples);
             List<SourceRecord> records = readTable(home, origin);
             field = records.get(0).valueSchema().field(COLUMN).schema();
             writeTable(home, end, way.thereAndBack(this, records), way.format());
-            return compare(home.read(origin, type.kind()), home.read(end, type.kind()), warnings.naming(COLUMN));
+            String warning = Stream.of(jdbc, csv, elasticsearch)
+                    .flatMap(warnings -> warnings.lines().stream())
+                    .filter(line -> line.contains(COLUMN))
+                    .findFirst()
+                    .orElse(null);
+            return compare(home.read(origin, type.kind()), home.read(end, type.kind()), warning);
         } finally {
             home.drop(origin);
             home.drop(end);
