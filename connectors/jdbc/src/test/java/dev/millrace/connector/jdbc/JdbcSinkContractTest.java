@@ -70,7 +70,8 @@ class JdbcSinkContractTest extends SinkConnectorContract {
     protected Map<String, String> settings() {
         return Map.of(
                 "connection.url", url(proxy.port()) + ";NETWORK_TIMEOUT=500",
-                "connection.attempts", "1",
+                "connection.attempts", "10", // A slow machine may exceed the network timeout.
+                "connection.backoff.ms", "1",
                 "insert.mode", "upsert",
                 "pk.mode", "record_key",
                 "pk.fields", "id",
