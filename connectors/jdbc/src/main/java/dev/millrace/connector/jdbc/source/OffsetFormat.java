@@ -94,9 +94,12 @@ public final class OffsetFormat {
     }
 
     Map<String, Object> write(Position position) {
+        List<Object> values = position.key().values();
+        if (values.size() == 1 && position.completedAtMs() == null) {
+            return Map.of(ORDER, order, fields.get(0), values.get(0)); // The usual offset, made for each row.
+        }
         Map<String, Object> offset = new HashMap<>();
         offset.put(ORDER, order);
-        List<Object> values = position.key().values();
         for (int i = 0; i < values.size(); i++) {
             offset.put(fields.get(i), values.get(i));
         }

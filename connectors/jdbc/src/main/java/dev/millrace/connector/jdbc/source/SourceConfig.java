@@ -65,7 +65,7 @@ public final class SourceConfig extends AbstractConfig {
         types = new TypeMapping(
                 numericMapping(settings),
                 TimestampGranularity.valueOf(constant(SourceSettings.GRANULARITY)),
-                connection.zone());
+                connection.zone().normalized());
         if ((mode == Mode.TIMESTAMP || mode == Mode.TIMESTAMP_INCREMENTING) && timestampColumns.isEmpty()) {
             throw new SettingException(
                     SourceSettings.TIMESTAMP_COLUMNS,

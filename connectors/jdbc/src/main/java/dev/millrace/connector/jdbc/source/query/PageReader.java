@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
@@ -83,33 +84,37 @@ final class PageReader {
 
     /** Estimates the size of a row's key, with the row's own objects. */
     static long bytes(Key key) {
-        return ROW_OVERHEAD_BYTES + contentBytes(key.values());
+        return ROW_OVERHEAD_BYTES + bytes(key.values());
     }
 
     private static long bytes(Struct row) {
         long bytes = 0;
         for (Field field : row.schema().fields()) {
-            bytes += VALUE_OVERHEAD_BYTES + contentBytes(row.get(field));
+            Object value = row.get(field);
+            bytes += field.schema().type() == Schema.Type.ARRAY && value != null
+                    ? bytes((List<?>) value)
+                    : scalarBytes(value);
         }
         return bytes;
     }
 
-    private static long contentBytes(@Nullable Object value) {
-        if (value instanceof String text) {
-            return text.length();
-        }
-        if (value instanceof byte[] bytes) {
-            return bytes.length;
-        }
-        if (value instanceof BigDecimal decimal) {
-            return decimal.precision();
-        }
+    private static long bytes(List<?> values) {
         long bytes = 0;
-        if (value instanceof List<?> list) {
-            for (int i = 0; i < list.size(); i++) {
-                bytes += VALUE_OVERHEAD_BYTES + contentBytes(list.get(i));
-            }
+        for (int i = 0; i < values.size(); i++) {
+            bytes += scalarBytes(values.get(i));
         }
         return bytes;
+    }
+
+    private static long scalarBytes(@Nullable Object value) {
+        long content = 0;
+        if (value instanceof String text) {
+            content = text.length();
+        } else if (value instanceof byte[] bytes) {
+            content = bytes.length;
+        } else if (value instanceof BigDecimal decimal) {
+            content = decimal.precision();
+        }
+        return VALUE_OVERHEAD_BYTES + content;
     }
 }

@@ -95,7 +95,8 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
     }
 
     /**
-     * Returns the statement for the columns, the keys, and the size if a column is measured.
+     * Returns the statement for the columns, the keys, and a last column if any is measured: the size of a wide row, -1 for
+     * padding, else null.
      *
      * @param from the statement from its FROM on
      */
@@ -106,7 +107,10 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
         Stream<String> values = transfer == Transfer.IN_PROCESS
                 ? Stream.of(Relation.ALIAS + ".*")
                 : values(size() + " <= " + widthBytes);
-        return select(values, keys.stream(), measured.isEmpty() ? Stream.of() : Stream.of(size()))
+        return select(
+                        values,
+                        keys.stream(),
+                        measured.isEmpty() ? Stream.of() : Stream.of(onlyIf(size() + " > " + widthBytes, size())))
                 .plus(from);
     }
 
@@ -115,7 +119,8 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
         return select(
                         values(PADDING + " = 0"),
                         keys.stream().map(key -> onlyIf(PADDING + " IN (0, " + wide + ")", key)),
-                        Stream.of("CASE " + PADDING + " WHEN 0 THEN 0 WHEN " + wide + " THEN " + size() + " END"))
+                        Stream.of("CASE " + PADDING + " WHEN 0 THEN NULL WHEN " + wide + " THEN " + size()
+                                + " ELSE -1 END"))
                 .plus(" FROM (SELECT *, generate_series(LEAST(" + size() + " / " + PADDING_BYTES + ", " + wide
                         + "), 0, -1) AS millrace_padding FROM (SELECT *")
                 .plus(from)
@@ -148,12 +153,9 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
      */
     long next(ResultSet result, int lastColumn) throws SQLException {
         while (result.next()) {
-            if (measured.isEmpty()) {
-                return 0;
-            }
-            long bytes = result.getLong(lastColumn);
-            if (bytes > 0 || !result.wasNull()) {
-                return bytes > widthBytes ? bytes : 0;
+            long bytes = measured.isEmpty() ? 0 : result.getLong(lastColumn);
+            if (bytes >= 0) {
+                return bytes;
             }
         }
         return -1;

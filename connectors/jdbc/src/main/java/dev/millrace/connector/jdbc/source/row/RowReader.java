@@ -32,7 +32,8 @@ public final class RowReader {
 
     private record Slot(ResultColumn column, TypeMapping mapping) {}
 
-    private record Shape(List<Slot> slots, List<FieldType> types, Schema schema) {}
+    /** @param fields have no names: {@code Struct.put} would build the text of an error from the name for each value */
+    private record Shape(List<Slot> slots, List<FieldType> types, List<Field> fields, Schema schema) {}
 
     /** @param loss null for a value that no value of the field comes near */
     private record Warning(String column, @Nullable Loss loss) {}
@@ -47,7 +48,7 @@ public final class RowReader {
 
     private final Set<Warning> warnings = new HashSet<>();
     private Shape declared =
-            new Shape(List.of(), List.of(), SchemaBuilder.struct().build());
+            new Shape(List.of(), List.of(), List.of(), SchemaBuilder.struct().build());
 
     /**
      * Creates the reader.
@@ -106,8 +107,8 @@ public final class RowReader {
             values[i] = converted;
         }
         Struct struct = new Struct(shape.schema());
-        for (Field field : shape.schema().fields()) {
-            struct.put(field, values[field.index()]);
+        for (int i = 0; i < values.length; i++) {
+            struct.put(shape.fields().get(i), values[i]);
         }
         return struct;
     }
@@ -154,6 +155,9 @@ public final class RowReader {
             types.add(type);
             struct.field(column.name(), (column.optional() ? type.schema().optional() : type.schema()).build());
         }
-        return new Shape(slots, types, struct.build());
+        List<Field> fields = struct.fields().stream()
+                .map(field -> new Field(null, field.index(), field.schema()))
+                .toList();
+        return new Shape(slots, types, fields, struct.build());
     }
 }

@@ -20,6 +20,10 @@ public record Key(List<Object> values) {
         return values.isEmpty();
     }
 
+    boolean isNumber() {
+        return single() instanceof Long;
+    }
+
     /** Returns whether both keys are whole numbers, and this is the next one. */
     boolean follows(Key other) {
         return single() instanceof Long own && other.single() instanceof Long previous && own - 1 == previous;

@@ -13,7 +13,7 @@ public record Page(List<Row> rows, boolean hasMore) {
 
     /** Returns the page without a last group that may go on behind it. The next page begins after a key, not within one. */
     Page wholeGroups() {
-        return hasMore ? first(lastGroupStart(keys())) : this;
+        return hasMore ? first(lastGroupStart()) : this;
     }
 
     /** Returns the rows before the first gap in the numbers. No row can appear between these later. */
@@ -35,12 +35,12 @@ public record Page(List<Row> rows, boolean hasMore) {
      * @param all the first rows of the range including uncommitted ones, read before this page
      */
     Page beforeUncommitted(Page all) {
-        List<Key> written = all.keys();
+        List<Key> written = all.rows.stream().map(Row::key).toList();
         Map<Key, Integer> ends = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             ends.put(rows.get(i).key(), i + 1);
         }
-        int count = all.hasMore ? lastGroupStart(written) : written.size();
+        int count = all.hasMore ? all.lastGroupStart() : written.size();
         int safe = 0;
         int groupSize = 0;
         for (int i = 0; i < count; i++) {
@@ -58,15 +58,21 @@ public record Page(List<Row> rows, boolean hasMore) {
         return all.hasMore ? first(safe) : this;
     }
 
-    private List<Key> keys() {
-        return rows.stream().map(Row::key).toList();
-    }
-
     private Page first(int count) {
         return new Page(rows.subList(0, count), true);
     }
 
-    private static int lastGroupStart(List<Key> keys) {
-        return keys.indexOf(keys.get(keys.size() - 1));
+    /** Equal numbers are neighbours. Equal texts may have others between them that the database takes as equal too. */
+    private int lastGroupStart() {
+        int start = rows.size() - 1;
+        Key last = rows.get(start).key();
+        for (int i = start - 1; i >= 0; i--) {
+            if (rows.get(i).key().equals(last)) {
+                start = i;
+            } else if (last.isNumber()) {
+                break;
+            }
+        }
+        return start;
     }
 }
