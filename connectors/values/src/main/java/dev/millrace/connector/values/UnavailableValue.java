@@ -28,6 +28,10 @@ public final class UnavailableValue {
 
     /** Returns whether a field's value is the placeholder: as text, bytes, an array or a map. */
     public static boolean is(@Nullable Object value) {
+        // A failed test for an interface is slow, and most values are text.
+        if (value instanceof String) {
+            return isScalar(value);
+        }
         if (value instanceof List<?> list) {
             return list.size() == 1 ? isScalar(list.get(0)) || UUID_TEXT.equals(list.get(0)) : isCodes(list);
         }

@@ -18,6 +18,9 @@ final class Placeholders {
         if (UnavailableValue.is(value)) {
             throw new ValueException(UnavailableValue.REASON);
         }
+        if (value instanceof String) {
+            return;
+        }
         if (value instanceof Struct struct) {
             for (Field field : struct.schema().fields()) {
                 requireNone(field.name(), Fields.value(struct, field));

@@ -10,6 +10,7 @@ import dev.millrace.connector.values.ValueText;
 import dev.millrace.connector.values.ValueType;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -120,7 +121,7 @@ public final class RowPrinter {
             return;
         }
         Kind kind = kind(schema, value);
-        if (kind != Kind.NUMBER) {
+        if (kind != Kind.NUMBER && !(value instanceof Date)) {
             Placeholders.requireNone(value);
         }
         String cell = values.of(schema, value);
