@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -26,14 +27,15 @@ public final class Logs {
     /** Keeps the logger alive, and with it its level. */
     private static final Logger OURS = Logger.getLogger("dev.millrace");
 
-    private static final Logger CLIENTS = Logger.getLogger("org.apache.kafka.clients");
+    private static final List<Logger> CLIENTS =
+            List.of(Logger.getLogger("org.apache.kafka.clients"), Logger.getLogger("org.apache.kafka.common.security"));
 
     private Logs() {}
 
-    /** Drops the warnings of Kafka's clients, for a command that reports unreachable brokers itself. */
+    /** Drops the lines of Kafka's clients, for a command that reports unreachable brokers and refused logins itself. */
     public static void hideClientRetries() {
         if (!isConfiguredElsewhere()) {
-            CLIENTS.setLevel(Level.SEVERE);
+            CLIENTS.forEach(logger -> logger.setLevel(Level.OFF));
         }
     }
 
