@@ -13,7 +13,7 @@ import org.apache.kafka.connect.storage.ConverterConfig;
 import org.apache.kafka.connect.storage.HeaderConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Passes bytes unchanged. */
+/** Passes bytes unchanged, and the text of a header as UTF-8. */
 public final class ByteArrayConverter implements Converter, HeaderConverter {
 
     @Override
@@ -45,7 +45,8 @@ public final class ByteArrayConverter implements Converter, HeaderConverter {
     @Override
     public byte @Nullable [] fromConnectHeader(
             String topic, String headerKey, @Nullable Schema schema, @Nullable Object value) {
-        return fromConnectData(topic, schema, value);
+        // Connectors add headers with text, such as the JDBC source's name of the key's column.
+        return value instanceof String text ? Utils.utf8(text) : fromConnectData(topic, schema, value);
     }
 
     @Override

@@ -61,4 +61,10 @@ class PrimitiveConverterTest {
         assertThatThrownBy(() -> converter.fromConnectData("t", Schema.STRING_SCHEMA, "text"))
                 .isInstanceOf(DataException.class);
     }
+
+    @Test
+    void write_the_text_of_a_header_as_its_bytes() {
+        assertThat(new ByteArrayConverter().fromConnectHeader("t", "name", Schema.STRING_SCHEMA, "é"))
+                .containsExactly(0xc3, 0xa9);
+    }
 }
