@@ -44,7 +44,7 @@ final class Tasks {
         List<SourceRecord> records = new ArrayList<>();
         try {
             task.start(taskSettings(connector, settings));
-            repeatUntil(() -> {
+            repeatUntil(connector, "has read " + count + " records", () -> {
                 List<SourceRecord> polled = task.poll();
                 records.addAll(polled == null ? List.of() : polled);
                 return records.size() >= count;
@@ -77,7 +77,7 @@ final class Tasks {
             task.start(taskSettings(connector, settings));
             task.open(end.keySet());
             task.put(records);
-            repeatUntil(() -> {
+            repeatUntil(connector, "has written all records", () -> {
                 task.flush(new HashMap<>(end));
                 return end.equals(task.preCommit(new HashMap<>(end)));
             });
@@ -90,12 +90,12 @@ final class Tasks {
 
     private static Map<String, String> taskSettings(Connector connector, Map<String, String> settings) {
         connector.start(settings);
-        repeatUntil(() -> !connector.taskConfigs(1).isEmpty());
+        repeatUntil(connector, "has a task", () -> !connector.taskConfigs(1).isEmpty());
         return connector.taskConfigs(1).get(0);
     }
 
-    private static void repeatUntil(Callable<Boolean> step) {
-        await().pollInSameThread()
+    private static void repeatUntil(Connector connector, String condition, Callable<Boolean> step) {
+        await(connector.getClass().getSimpleName() + " " + condition).pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
