@@ -46,7 +46,7 @@ final class Database implements AutoCloseable {
         };
         this.connection = DriverManager.getConnection(url);
         switch (product) {
-            case POSTGRESQL -> execute("CREATE TYPE mood AS ENUM ('sad', '2')");
+            case POSTGRESQL -> execute("CREATE TYPE own_enum AS ENUM ('sad', '2')");
             case MARIADB -> execute("ALTER DATABASE CHARACTER SET utf8mb4");
             default -> {}
         }

@@ -95,7 +95,8 @@ final class Tasks {
     }
 
     private static void repeatUntil(Connector connector, String condition, Callable<Boolean> step) {
-        await(connector.getClass().getSimpleName() + " " + condition).pollInSameThread()
+        await(connector.getClass().getSimpleName() + " " + condition)
+                .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))

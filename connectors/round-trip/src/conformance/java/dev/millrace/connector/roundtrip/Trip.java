@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
@@ -47,7 +48,9 @@ final class Trip {
     private final ColumnType type;
     private final Map<String, String> sourceSettings;
     private final List<Sample> samples;
-    private final Map<Integer, Outcome> refusals = new TreeMap<>();
+    /** A sink may report from several threads. */
+    private final Map<Integer, Outcome> refusals = new ConcurrentHashMap<>();
+
     private Schema field;
     private String stored;
 

@@ -43,10 +43,7 @@ public final class RunningTask implements SourceTaskContext, OffsetStorageReader
     }
 
     public static void waitUntil(java.util.concurrent.Callable<Boolean> condition) {
-        await()
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(2))
-                .until(condition);
+        await().pollInSameThread().pollInterval(Duration.ofMillis(2)).until(condition);
     }
 
     /** Polls until there are at least this many records. */
