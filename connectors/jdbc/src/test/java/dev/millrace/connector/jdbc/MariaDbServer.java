@@ -3,10 +3,10 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class MariaDbServer {
     private static int start(boolean installed, String... options) {
         try {
             Path folder = Files.createTempDirectory("millrace-mariadb");
-            int port = freePort();
+            int port = FreePorts.next();
             Path log = folder.resolve("mariadbd.log");
             String user = "--user=" + System.getProperty("user.name");
             String data = "--datadir=" + Files.createDirectory(folder.resolve("data"));
@@ -123,12 +123,6 @@ public final class MariaDbServer {
         assertThat(installer.onExit().join().exitValue())
                 .as(Files.readString(log))
                 .isZero();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static void stop(Process server, Path folder) {

@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ class PgBouncerTest {
         assumeTrue(Files.isExecutable(PROGRAM), "no pgbouncer on this machine");
         try (TestSink sink = TestSink.on(TestDatabase.POSTGRESQL)) {
             sink.database.execute("CREATE TABLE orders (id INT, limits TEXT DEFAULT " + LIMITS + ")");
-            int port = freePort();
+            int port = FreePorts.next();
             Process pooler = start(folder, URI.create(sink.url.substring("jdbc:".length())), port);
             try {
                 String url = "jdbc:postgresql://127.0.0.1:" + port + "/shop?user=postgres&prepareThreshold=0";
@@ -77,11 +76,5 @@ class PgBouncerTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }
