@@ -86,7 +86,7 @@ final class WorkerKeys {
     /**
      * Warns of the keys that only plugins may read.
      *
-     * @throws ConfigException for a misspelt key, or one that no plugin is likely to read
+     * @throws ConfigException for a key that is misspelt, or that no plugin is likely to read
      */
     void check(Map<String, String> settings) {
         boolean extended =

@@ -30,7 +30,7 @@ final class TopicCheck implements AutoCloseable {
         this.onNewInput = onNewInput;
     }
 
-    /** Starts a check. One that is under way may have seen older topics, so it is cancelled. */
+    /** Starts a check. A running check may have seen older topics, so it is cancelled. */
     void start() {
         close();
         var check = new FutureTask<>(recheck);

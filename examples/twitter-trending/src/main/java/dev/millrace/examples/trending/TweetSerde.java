@@ -47,7 +47,7 @@ final class TweetSerde implements Serde<Tweet> {
         };
     }
 
-    /** The time of a tweet becomes the timestamp of the job's records. One that a topic refuses would stop the job for good. */
+    /** The time of a tweet becomes the timestamp of the job's records. A time that a topic refuses would stop the job for good. */
     private void requireUsable(long createdAtMs) {
         if (createdAtMs < 0 || createdAtMs > clock.millis() + AHEAD_MAX.toMillis()) {
             throw new SerializationException("created_at is " + (createdAtMs < 0 ? "before 1970" : "in the future"));

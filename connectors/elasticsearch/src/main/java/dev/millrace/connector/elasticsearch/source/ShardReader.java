@@ -48,7 +48,7 @@ public final class ShardReader {
 
     /**
      * @param position the last document that was read; null for none
-     * @param origin null unless the shard succeeds one that was read
+     * @param origin null unless the shard succeeds a shard that was read
      */
     public ShardReader(
             Shard shard,

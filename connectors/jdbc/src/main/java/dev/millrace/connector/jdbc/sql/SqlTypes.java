@@ -44,7 +44,7 @@ public interface SqlTypes {
     }
 
     /**
-     * Returns the driver's value for one that is converted to its column's kind: a number, a boolean, text, bytes, a class of
+     * Returns the driver's form of a value of the column's kind: a number, a boolean, text, bytes, a class of
      * {@code java.time}, or a list of the driver's values. Documents and bits are text.
      *
      * @throws ValueException when the database would change it

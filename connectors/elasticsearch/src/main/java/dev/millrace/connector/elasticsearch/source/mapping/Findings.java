@@ -45,7 +45,7 @@ public final class Findings {
         severalValues.add(field);
     }
 
-    /** Reports a value of another type than the mapping's. One that Elasticsearch has ignored counts as missing. */
+    /** Reports a value of another type than the mapping's. A value that Elasticsearch has ignored counts as missing. */
     void malformed(String field, String expected) {
         if (ignoredFields.contains(field)) {
             loses(field, "values that are no " + expected + ", which are read as null");

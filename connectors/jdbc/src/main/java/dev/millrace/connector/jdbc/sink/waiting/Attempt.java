@@ -24,7 +24,7 @@ final class Attempt {
     private final ForeignKeys foreignKeys;
     private final WaitingWriter writer;
 
-    /** Rows whose later changes must not overtake one that has failed. */
+    /** Rows whose later changes must not overtake a failed change. */
     private final Set<WaitingRow.Identity> failed = new HashSet<>();
 
     Attempt(WaitingRoom room, ForeignKeys foreignKeys, WaitingWriter writer) {
