@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -225,6 +227,21 @@ final class SinkOffsets {
     }
 
     private int deleteWaiting(Handle handle, TopicPartition partition, List<Long> offsets) {
+        return dialect.countsRowsOfBatches()
+                ? deleteEach(handle, partition, offsets)
+                : deleteByLists(handle, partition, offsets);
+    }
+
+    /** For a list of keys, PostgreSQL would compare each row of the connector with each key. */
+    private int deleteEach(Handle handle, TopicPartition partition, List<Long> offsets) {
+        try (PreparedBatch batch = handle.prepareBatch(dialect.delete(table, key()))) {
+            offsets.forEach(
+                    offset -> batch.add(connector, partition.topic() + WAITS_AT + offset, partition.partition()));
+            return IntStream.of(batch.execute()).sum();
+        }
+    }
+
+    private int deleteByLists(Handle handle, TopicPartition partition, List<Long> offsets) {
         List<String> key = List.of(columns.get(0), columns.get(2), columns.get(1));
         int deleted = 0;
         for (int from = 0; from < offsets.size(); from += OFFSETS_PER_STATEMENT) {

@@ -246,6 +246,11 @@ public interface Dialect {
         return "DELETE FROM " + quote(table) + where(keys);
     }
 
+    /** Returns whether the driver reports how many rows each statement of a batch has changed. */
+    default boolean countsRowsOfBatches() {
+        return true;
+    }
+
     /** Returns a DELETE statement that compares its last key with a number of values. */
     default String deleteAny(TableName table, List<String> keys, int values) {
         int last = keys.size() - 1;

@@ -104,6 +104,12 @@ public final class MySqlDialect implements Dialect {
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
     }
 
+    /** A bulk statement has one count for all its rows, which the driver does not pass on. */
+    @Override
+    public boolean countsRowsOfBatches() {
+        return false;
+    }
+
     /** Only MariaDB 10.3 and later read the comment. MySQL has no such limit, and refuses an empty statement. */
     @Override
     public List<String> limitIdleTransactions(int timeoutMs) {
