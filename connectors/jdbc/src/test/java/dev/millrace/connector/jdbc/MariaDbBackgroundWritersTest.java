@@ -4,6 +4,8 @@ import static dev.millrace.connector.jdbc.TestSource.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import java.net.URI;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
@@ -71,7 +73,7 @@ class MariaDbBackgroundWritersTest {
     }
 
     private static List<String> warnings(String url, String... settings) {
-        try (SourceWarnings warnings = new SourceWarnings();
+        try (LoggedWarnings warnings = new LoggedWarnings(JdbcSourceTask.class);
                 TestSource source = new TestSource(url, "mode=timestamp", "timestamp.column.name=changed")) {
             source.set("timestamp.granularity=exact").set(settings).start().readAll();
             return warnings.lines();

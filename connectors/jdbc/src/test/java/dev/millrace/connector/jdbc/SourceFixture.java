@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.testing.Patience;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -27,7 +29,7 @@ abstract class SourceFixture {
     String url;
     Handle database;
     TestSource source;
-    SourceWarnings warnings;
+    LoggedWarnings warnings;
 
     SourceFixture(TestDatabase kind) {
         this.kind = kind;
@@ -37,7 +39,7 @@ abstract class SourceFixture {
     final void connect() {
         url = kind.newDatabase();
         database = session(kind, url);
-        warnings = new SourceWarnings();
+        warnings = new LoggedWarnings(JdbcSourceTask.class);
         source = new TestSource(url);
     }
 

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 public final class IndexLookup {
 
     /**
-     * These name the index that another was made of: the snapshot's index that is mounted, and the one that was shrunk, split or
-     * cloned. Elasticsearch keeps the latter only for an index with a lifecycle policy.
+     * These settings name an index's origin: the index of a mounted snapshot, and the source of a shrink, split or
+     * clone. Elasticsearch keeps the latter only for an index with a lifecycle policy.
      */
     private static final List<String> ORIGINS = List.of("index.store.snapshot.index_name", "index.resize.source.name");
 

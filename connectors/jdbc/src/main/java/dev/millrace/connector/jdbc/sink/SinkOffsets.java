@@ -85,8 +85,8 @@ final class SinkOffsets {
     }
 
     /**
-     * Creates the table if it is missing, and returns whether it was. A user without the right to create tables can use one that an administrator has
-     * created; even IF NOT EXISTS needs that right.
+     * Creates the table if it is missing, and returns whether it was. A user without the right to create tables can
+     * use an administrator's; even IF NOT EXISTS needs that right.
      */
     boolean createTable() {
         Catalog.Table found = find();
