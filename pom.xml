@@ -21,6 +21,7 @@
     <module>broker-core</module>
     <module>connect-runtime</module>
     <module>connectors</module>
+    <module>schemas</module>
     <module>streams-dsl</module>
     <module>streams-kafka</module>
     <module>server</module>
@@ -42,6 +43,9 @@
     <weld.version>6.0.4.Final</weld.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
     <resteasy.version>6.2.16.Final</resteasy.version>
+    <!-- The version that resteasy-undertow brings. -->
+    <undertow.version>2.3.24.Final</undertow.version>
+    <avro.version>1.12.2</avro.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <micrometer.version>1.17.2</micrometer.version>
     <re2j.version>1.8</re2j.version>
@@ -197,6 +201,21 @@
       </dependency>
       <dependency>
         <groupId>dev.millrace</groupId>
+        <artifactId>millrace-schema-registry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-avro-serde</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-avro-converter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
         <artifactId>millrace-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -274,6 +293,23 @@
         <groupId>org.jboss.resteasy</groupId>
         <artifactId>resteasy-jackson2-provider</artifactId>
         <version>${resteasy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.undertow</groupId>
+        <artifactId>undertow-core</artifactId>
+        <version>${undertow.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+        <exclusions>
+          <!-- For the codecs of Avro's container files. Records in topics have none. -->
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>jakarta.ws.rs</groupId>
