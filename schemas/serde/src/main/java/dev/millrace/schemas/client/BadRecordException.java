@@ -1,0 +1,16 @@
+package dev.millrace.schemas.client;
+
+import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
+
+/** One record can't be read or written. Other records may be fine. */
+public final class BadRecordException extends SerializationException {
+
+    public BadRecordException(String topic, String problem) {
+        this(topic, problem, null);
+    }
+
+    public BadRecordException(String topic, String problem, @Nullable Throwable cause) {
+        super("Topic " + topic + ": " + problem, cause);
+    }
+}

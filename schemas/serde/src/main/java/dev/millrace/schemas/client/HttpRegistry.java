@@ -1,0 +1,127 @@
+package dev.millrace.schemas.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.millrace.schemas.client.HttpTransport.Answer;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Speaks Confluent's REST protocol. Any thread. */
+final class HttpRegistry implements Registry {
+
+    /** The error codes of a missing subject, version and schema. Any other 404 comes from a wrong URL. */
+    private static final Set<Integer> NOT_FOUND = Set.of(40401, 40402, 40403);
+
+    private static final int REASON_CHARS_MAX = 600;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HttpTransport transport;
+
+    HttpRegistry(HttpTransport transport) {
+        this.transport = transport;
+    }
+
+    @Override
+    public int register(String subject, String schema, boolean normalize) {
+        Answer answer = transport.send(path(subject) + "/versions?normalize=" + normalize, body(schema));
+        JsonNode id = json(answer).path("id");
+        if (answer.status() != 200 || !id.isInt()) {
+            throw refusal(answer, "the schema for subject " + subject);
+        }
+        return id.intValue();
+    }
+
+    @Override
+    public @Nullable StoredSchema find(String subject, String schema, boolean normalize) {
+        return stored(transport.send(path(subject) + "?normalize=" + normalize, body(schema)), "subject " + subject);
+    }
+
+    @Override
+    public @Nullable StoredSchema version(String subject, int version) {
+        String which = version == LATEST ? "latest" : version + "?deleted=true";
+        return stored(transport.send(path(subject) + "/versions/" + which, null), "subject " + subject);
+    }
+
+    @Override
+    public @Nullable StoredSchema byId(int id) {
+        return stored(transport.send("/schemas/ids/" + id, null), "schema " + id);
+    }
+
+    @Override
+    public @Nullable StoredSchema byGuid(UUID guid) {
+        return stored(transport.send("/schemas/guids/" + guid, null), "schema " + guid);
+    }
+
+    /** Returns the status of an answer and the registry's message, in one line. */
+    static String reason(Answer answer) {
+        JsonNode error = json(answer);
+        if (!error.has("error_code")) {
+            return "HTTP status " + answer.status();
+        }
+        String message = error.path("message").asText().replaceAll("\\s+", " ");
+        return "error " + error.path("error_code").asInt() + ": "
+                + (message.length() > REASON_CHARS_MAX ? message.substring(0, REASON_CHARS_MAX) + "..." : message);
+    }
+
+    private static @Nullable StoredSchema stored(Answer answer, String wanted) {
+        JsonNode json = json(answer);
+        if (answer.status() == 404 && NOT_FOUND.contains(json.path("error_code").asInt())) {
+            return null;
+        }
+        if (answer.status() != 200 || !json.path("schema").isTextual()) {
+            throw refusal(answer, "the look-up of " + wanted);
+        }
+        List<StoredSchema.Reference> references = new ArrayList<>();
+        for (JsonNode reference : json.path("references")) {
+            references.add(new StoredSchema.Reference(
+                    reference.path("subject").asText(),
+                    reference.path("version").asInt()));
+        }
+        return new StoredSchema(
+                json.path("id").asInt(StoredSchema.NO_ID),
+                json.path("schemaType").asText(StoredSchema.AVRO),
+                json.path("schema").asText(),
+                references);
+    }
+
+    private static RegistryRefusedException refusal(Answer answer, String request) {
+        String remedy =
+                switch (answer.status()) {
+                    case 401 ->
+                        "set a valid login in basic.auth.user.info with basic.auth.credentials.source=USER_INFO,"
+                                + " or bearer.auth.token";
+                    case 403 -> "check the rights of the login, and the host name in " + RegistryConfig.URL;
+                    case 409 ->
+                        "give new fields a default and keep the types, or change the subject's compatibility level";
+                    case 413, 422 -> "correct the schema, or the subject's mode";
+                    default -> "check that " + RegistryConfig.URL + " names a schema registry";
+                };
+        return new RegistryRefusedException("the schema registry at " + answer.from() + " refuses " + request + " ("
+                + reason(answer) + "): " + remedy);
+    }
+
+    private static JsonNode json(Answer answer) {
+        try {
+            return JSON.readTree(answer.body());
+        } catch (IOException e) {
+            // Proxies and other servers answer in HTML. The caller reports the status.
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static String path(String subject) {
+        return "/subjects/" + URLEncoder.encode(subject, UTF_8).replace("+", "%20");
+    }
+
+    private static byte[] body(String schema) {
+        return JSON.createObjectNode().put("schema", schema).toString().getBytes(UTF_8);
+    }
+}

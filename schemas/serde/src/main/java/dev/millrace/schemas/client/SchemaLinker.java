@@ -1,0 +1,54 @@
+package dev.millrace.schemas.client;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/** Parses one stored schema, after the schemas that it refers to. */
+final class SchemaLinker {
+
+    private static final int REFERENCES_MAX = 1_000;
+
+    private final Registry registry;
+    private final Set<StoredSchema.Reference> seen = new HashSet<>();
+
+    /** Registries hold schemas from times when names and defaults were not checked. */
+    private final Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+
+    private SchemaLinker(Registry registry) {
+        this.registry = registry;
+    }
+
+    /** Returns the Avro schema of a stored one. {@code name} names it in errors. */
+    static Schema link(Registry registry, StoredSchema stored, String name) {
+        try {
+            return new SchemaLinker(registry).parse(stored, name);
+        } catch (AvroRuntimeException e) {
+            throw new RegistryRefusedException(
+                    name + " is not valid Avro ("
+                            + String.valueOf(e.getMessage()).replaceAll("\\s+", " ") + "): correct it in the registry",
+                    e);
+        }
+    }
+
+    private Schema parse(StoredSchema stored, String name) {
+        for (StoredSchema.Reference reference : stored.references()) {
+            if (!seen.add(reference)) {
+                continue;
+            }
+            if (seen.size() > REFERENCES_MAX) {
+                throw new RegistryRefusedException(
+                        name + " refers to more than " + REFERENCES_MAX + " schemas: use fewer references");
+            }
+            StoredSchema referred = registry.version(reference.subject(), reference.version());
+            if (referred == null) {
+                throw new RegistryRefusedException(name + " refers to version " + reference.version() + " of subject "
+                        + reference.subject() + ", which the registry lacks: restore that version");
+            }
+            parse(referred, name);
+        }
+        return parser.parse(stored.text());
+    }
+}
