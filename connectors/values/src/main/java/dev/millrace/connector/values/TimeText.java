@@ -35,6 +35,11 @@ public final class TimeText {
      * @throws ValueException when the form is right, and the day, time or zone does not exist
      */
     public static @Nullable Temporal parse(String text) throws ValueException {
+        Temporal common = CommonTimeText.parse(text);
+        return common != null ? common : parseAnyForm(text);
+    }
+
+    static @Nullable Temporal parseAnyForm(String text) throws ValueException {
         String stripped = text.strip();
         Matcher dated = DATED.matcher(stripped);
         if (dated.matches()) {

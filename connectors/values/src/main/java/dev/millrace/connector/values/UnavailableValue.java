@@ -28,8 +28,7 @@ public final class UnavailableValue {
 
     /** Returns whether a field's value is the placeholder: as text, bytes, an array or a map. */
     public static boolean is(@Nullable Object value) {
-        // A failed test for an interface is slow, and most values are text.
-        if (value instanceof String) {
+        if (ValueText.isCommonScalar(value)) {
             return isScalar(value);
         }
         if (value instanceof List<?> list) {

@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Date;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -55,7 +56,12 @@ public final class ValueText {
     public static boolean isNested(@Nullable Object value) {
         return value instanceof Struct struct
                 ? LogicalType.of(struct.schema()) == null
-                : value instanceof Map || value instanceof Collection;
+                : !isCommonScalar(value) && (value instanceof Map || value instanceof Collection);
+    }
+
+    /** Tests for the classes of most values. That is many times faster than a failed test for an interface. */
+    static boolean isCommonScalar(@Nullable Object value) {
+        return value instanceof String || value instanceof Number || value instanceof Date || value instanceof Boolean;
     }
 
     String scalar(@Nullable Object value) throws ValueException {
