@@ -64,6 +64,15 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(Thread.class, System.class);
 
+    /** Users may remove the driver. */
+    @ArchTest
+    static final ArchRule only_copy_needs_the_driver_of_postgresql = noClasses()
+            .that()
+            .doNotHaveSimpleName("CopyStream")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.postgresql..");
+
     @ArchTest
     static final ArchRule a_plugin_sees_the_connect_api_and_its_own_libraries = classes()
             .should()
@@ -79,6 +88,7 @@ class ArchitectureTest {
                     "org.apache.kafka.common.metrics",
                     "org.jdbi..",
                     "org.h2..",
+                    "org.postgresql..",
                     "org.slf4j..",
                     "org.jspecify..");
 }

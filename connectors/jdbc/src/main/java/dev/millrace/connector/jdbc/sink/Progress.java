@@ -176,11 +176,12 @@ final class Progress {
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
         TopicPartition partition = null;
+        Position position = null;
         for (SinkRecord record : records) {
-            if (partition == null || !isIn(partition, record)) {
+            if (partition == null || position == null || !isIn(partition, record)) {
                 partition = partition(record);
+                position = position(partition);
             }
-            Position position = position(partition);
             long offset = record.originalKafkaOffset();
             if (position.reading == Reading.NORMAL && full.contains(partition)) {
                 position.reading = Reading.SKIMMING;

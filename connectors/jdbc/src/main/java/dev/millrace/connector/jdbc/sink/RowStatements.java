@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.sink.postgres.BulkStatements;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
@@ -11,16 +12,19 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends rows in the driver's batches: their values are ready for it, and Jdbi would look up a converter for each one. */
+/**
+ * Sends rows in bulk statements, or else in the driver's batches: their values are ready for it, and Jdbi would look up a
+ * converter for each one.
+ */
 final class RowStatements {
 
     /** A row that lacks a value would have to be inserted. */
@@ -31,32 +35,51 @@ final class RowStatements {
         }
     }
 
+    /** The statement that is being sent. */
+    record Sent(TableName table, boolean inBulk) {}
+
     private final Dialect dialect;
     private final int batchSize;
-    private volatile @Nullable TableName current;
+    private volatile @Nullable Sent current;
 
     RowStatements(Dialect dialect, int batchSize) {
         this.dialect = dialect;
         this.batchSize = batchSize;
     }
 
-    /** Sends rows in their order, and neighbours with the same statement together. */
-    void execute(Connection connection, List<Row> rows) throws SQLException {
+    /**
+     * Sends the rows of a transaction in their order, and neighbours with the same statement together.
+     *
+     * @param plain the tables that get no bulk statements
+     */
+    void execute(Connection connection, List<Row> rows, Set<TableName> plain) throws SQLException {
+        BulkStatements bulk = rows.size() < BulkStatements.ROWS_MIN ? null : BulkStatements.of(connection, dialect);
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
-                current = rows.get(start).target().table();
-                executeAlike(connection, rows.subList(start, end));
+                Row first = rows.get(start);
+                TableName table = first.target().table();
+                List<Row> alike = first.action() == Row.Action.UPSERT && dialect.upsertsKeyOnce()
+                        ? lastOfEachKey(rows.subList(start, end))
+                        : rows.subList(start, end);
+                current = new Sent(table, true);
+                if (bulk == null
+                        || alike.size() < BulkStatements.ROWS_MIN
+                        || plain.contains(table)
+                        || !bulk.execute(alike)) {
+                    current = new Sent(table, false);
+                    executeAlike(connection, alike);
+                }
                 current = null;
                 start = end;
             }
         }
     }
 
-    /** Returns the table of the statement that has just failed, or null. */
+    /** Returns the statement that has just failed, or null. */
     @Nullable
-    TableName takeFailedTable() {
-        TableName failed = current;
+    Sent takeFailed() {
+        Sent failed = current;
         current = null;
         return failed;
     }
@@ -76,12 +99,9 @@ final class RowStatements {
             case UPSERT ->
                 batch(
                         connection,
-                        dialect.upsert(
-                                target.table(),
-                                columns.subList(0, target.keys()),
-                                columns.subList(target.keys(), columns.size())),
+                        dialect.upsert(target.table(), target.keyColumns(), target.otherColumns()),
                         all,
-                        dialect.upsertsKeyOnce() ? lastOfEachKey(rows) : rows);
+                        rows);
             case UPDATE -> update(connection, rows);
             case DELETE -> batch(connection, dialect.delete(target.table(), target.names()), all, rows);
         }
@@ -120,8 +140,7 @@ final class RowStatements {
         }
     }
 
-    private static void batch(Connection connection, String sql, int[] columns, Collection<Row> rows)
-            throws SQLException {
+    private static void batch(Connection connection, String sql, int[] columns, List<Row> rows) throws SQLException {
         try (PreparedStatement batch = connection.prepareStatement(sql)) {
             for (Row row : rows) {
                 for (int i = 0; i < columns.length; i++) {
@@ -134,12 +153,12 @@ final class RowStatements {
     }
 
     /** The last upsert of a key decides about its row. */
-    private static Collection<Row> lastOfEachKey(List<Row> rows) {
+    private static List<Row> lastOfEachKey(List<Row> rows) {
         int keys = rows.get(0).target().keys();
-        Map<List<?>, Row> last = new LinkedHashMap<>();
+        Map<@Nullable Object, Row> last = new LinkedHashMap<>(2 * rows.size());
         for (Row row : rows) {
-            last.put(Arrays.asList(row.values()).subList(0, keys), row);
+            last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
         }
-        return last.values();
+        return last.size() == rows.size() ? rows : List.copyOf(last.values());
     }
 }

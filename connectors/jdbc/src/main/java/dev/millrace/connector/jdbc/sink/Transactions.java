@@ -8,8 +8,10 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.Printable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,10 @@ final class Transactions {
     private final Database database;
     private final Dialect dialect;
     private final RowStatements statements;
+
+    /** The tables that have taken plain statements after a bulk statement had failed. */
+    private Set<TableName> plainTables = Set.of();
+
     private @Nullable TableName failedTable;
 
     Transactions(Database database, Dialect dialect, int batchSize) {
@@ -46,6 +52,7 @@ final class Transactions {
     @Nullable
     Refusal write(HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers) {
         String deferral = defers ? dialect.deferChecks() : null;
+        Set<TableName> plain = new HashSet<>(plainTables);
         for (int attempt = 1; ; attempt++) {
             try {
                 database.transaction(handle -> {
@@ -53,17 +60,25 @@ final class Transactions {
                     if (deferral != null) {
                         handle.execute(deferral);
                     }
-                    statements.execute(handle.getConnection(), rows);
+                    statements.execute(handle.getConnection(), rows, plain);
                 });
+                plainTables = plain;
                 return null;
             } catch (JdbiException e) {
-                failedTable = statements.takeFailedTable();
+                RowStatements.Sent failed = statements.takeFailed();
+                failedTable = failed == null ? null : failed.table();
                 SQLException failure = Database.cause(e);
                 if (failure != null && dialect.isConflict(failure) && attempt < CONFLICTS_MAX) {
                     // At once, before the worker's long pause.
                     LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
                 } else if (failure != null && !rows.isEmpty() && !database.isTransient(e) && isOfRecord(failure)) {
                     return new Refusal(e, failure, dialect.isForeignKeyViolation(failure));
+                } else if (failed != null && failed.inBulk() && !database.isTransient(e)) {
+                    LOG.info(
+                            "bulk statement refused, tries plain ones: table={} error={}",
+                            failed.table(),
+                            database.explain(e));
+                    plain.add(failed.table());
                 } else {
                     throw e;
                 }

@@ -143,12 +143,17 @@ public interface Dialect {
 
     /** Returns a statement that writes a row, and replaces one with the same key. The keys' values come first. */
     default String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
+        return insertRow(table, Stream.concat(keys.stream(), others.stream()).toList()) + onConflict(keys, others);
+    }
+
+    /** Returns the clause that makes an upsert of an INSERT statement. */
+    default String onConflict(List<TableColumn> keys, List<TableColumn> others) {
         String changes = others.stream()
                 .filter(column -> !column.identity())
                 .map(column -> quote(column.name()) + " = EXCLUDED." + quote(column.name()))
                 .collect(Collectors.joining(", "));
-        return insertRow(table, Stream.concat(keys.stream(), others.stream()).toList()) + " ON CONFLICT ("
-                + list(names(keys)) + ") DO " + (changes.isEmpty() ? "NOTHING" : "UPDATE SET " + changes);
+        return " ON CONFLICT (" + list(names(keys)) + ") DO "
+                + (changes.isEmpty() ? "NOTHING" : "UPDATE SET " + changes);
     }
 
     /** Returns whether an upsert adds a row each time, without an error, when the table has no unique key. */

@@ -85,11 +85,30 @@ public final class PostgresDialect implements Dialect {
         return List.of("SET TIME ZONE " + name);
     }
 
-    /** Behind a pooler, a limit of the session would pass to other programs. A limit of server, role or URL stays. */
+    /**
+     * Behind a pooler, a limit of the session would pass to other programs. A limit of server, role or URL stays. Notices are
+     * turned off: the driver does not read them during a COPY, so that many would block both sides.
+     */
     @Override
     public String limitTransaction(int idleTimeoutMs) {
         return "SELECT " + limit("lock_timeout", LOCK_TIMEOUT) + ", "
-                + limit("idle_in_transaction_session_timeout", String.valueOf(idleTimeoutMs));
+                + limit("idle_in_transaction_session_timeout", String.valueOf(idleTimeoutMs))
+                + ", CASE WHEN current_setting('client_min_messages', true) <> 'error'"
+                + " THEN set_config('client_min_messages', 'error', true) END";
+    }
+
+    /** A session that waits for the data of a COPY is not idle to the server, and no timeout of a statement ends that wait. */
+    @Override
+    public String endIdleTransactions() {
+        return """
+                SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a
+                WHERE a.usename = current_user AND a.datname = current_database()
+                  AND a.state = 'active' AND a.wait_event = 'ClientRead' AND a.query LIKE 'COPY %'
+                  AND a.pid IN (
+                    SELECT l.pid FROM pg_locks l JOIN pg_class c ON c.oid = l.relation
+                    JOIN pg_namespace n ON n.oid = c.relnamespace
+                    WHERE l.mode = 'RowExclusiveLock' AND n.nspname = COALESCE(?, current_schema()) AND c.relname = ?)
+                  AND a.query_start <= now() - ? * INTERVAL '1 millisecond'""";
     }
 
     private static String limit(String setting, String value) {

@@ -10,15 +10,8 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.SignStyle;
-import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -34,15 +27,6 @@ final class PostgresTypes implements SqlTypes {
     private static final Map<String, Integer> BYTES_MAX = Map.of("name", PostgresDialect.NAME_BYTES_MAX, "\"char\"", 1);
 
     private static final Pattern FRACTION_OF_A_CENT = Pattern.compile("^[^,]*\\.\\d\\d0*[1-9]\\d*$|\\dE-");
-
-    /** The driver would send the dates before PostgreSQL's first one as -infinity. */
-    private static final DateTimeFormatter DATED = new DateTimeFormatterBuilder()
-            .appendValue(ChronoField.YEAR_OF_ERA, 4, 10, SignStyle.NORMAL)
-            .appendPattern("-MM-dd[ HH:mm:ss")
-            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-            .appendPattern("][x]")
-            .appendText(ChronoField.ERA, Map.of(0L, " BC", 1L, ""))
-            .toFormatter(Locale.ROOT);
 
     @Override
     public ColumnType existing(String declaration) {
@@ -110,23 +94,30 @@ final class PostgresTypes implements SqlTypes {
         if (value instanceof String text) {
             return checked(column, text);
         }
-        if (value instanceof List<?> list) {
-            return array(list, Objects.requireNonNull(column.element()).name().equals("box") ? ';' : ',');
+        if (value instanceof Number) {
+            return column.kind() == Kind.DECIMAL && Numbers.notFinite(value) != null ? value.toString() : value;
+        }
+        // The driver would send the dates before PostgreSQL's first one as -infinity.
+        if (value instanceof LocalDateTime time) {
+            return PostgresText.timestamp(time);
         }
         if (value instanceof OffsetDateTime time) {
-            return DATED.format(time.withOffsetSameInstant(ZoneOffset.UTC));
+            return PostgresText.timestamp(time);
         }
-        if (value instanceof LocalDate || value instanceof LocalDateTime) {
-            return DATED.format((Temporal) value);
+        if (value instanceof LocalDate date) {
+            return PostgresText.date(date);
+        }
+        if (value instanceof Boolean) {
+            return column.kind() == Kind.BOOLEAN ? value : value.toString();
+        }
+        if (value instanceof List<?> list) {
+            return PostgresText.array(
+                    list, Objects.requireNonNull(column.element()).name().equals("box") ? ';' : ',');
         }
         if (value instanceof byte[] && column.kind() != Kind.BYTES) {
             throw new ValueException("is bytes, which a column of type " + column.name() + " can't hold");
         }
-        boolean isText = value instanceof Temporal
-                || value instanceof Duration
-                || (value instanceof Boolean && column.kind() != Kind.BOOLEAN)
-                || (column.kind() == Kind.DECIMAL && Numbers.notFinite(value) != null);
-        return isText ? value.toString() : value;
+        return value instanceof Temporal || value instanceof Duration ? value.toString() : value;
     }
 
     private static String checked(ColumnType column, String text) throws ValueException {
@@ -146,32 +137,8 @@ final class PostgresTypes implements SqlTypes {
         return SqlText.requireUnicode(text);
     }
 
-    private static String array(List<?> elements, char separator) {
-        StringBuilder text = new StringBuilder("{");
-        for (Object element : elements) {
-            if (text.length() > 1) {
-                text.append(separator);
-            }
-            if (element instanceof List<?> list) {
-                text.append(array(list, separator));
-            } else if (element == null) {
-                text.append("NULL");
-            } else {
-                String value = element instanceof byte[] bytes ? hex(bytes) : element.toString();
-                text.append('"')
-                        .append(value.replace("\\", "\\\\").replace("\"", "\\\""))
-                        .append('"');
-            }
-        }
-        return text.append('}').toString();
-    }
-
     @Override
     public String literal(Object value) {
-        return SqlTypes.super.literal(value instanceof byte[] bytes ? hex(bytes) : value);
-    }
-
-    private static String hex(byte[] bytes) {
-        return "\\x" + HexFormat.of().formatHex(bytes);
+        return SqlTypes.super.literal(value instanceof byte[] ? PostgresText.of(value) : value);
     }
 }

@@ -1,25 +1,55 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.values.ValueException;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
-import java.util.Locale;
+import java.time.LocalTime;
 
 /** Writes and checks text for databases. */
 public final class SqlText {
 
-    private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
-            .appendPattern("uuuu-MM-dd HH:mm:ss")
-            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-            .toFormatter(Locale.ROOT);
+    private static final int YEAR_MAX = 9999;
 
     private SqlText() {}
 
-    /** Writes a timestamp as standard SQL does. */
+    /** Writes a timestamp as standard SQL does. A {@code DateTimeFormatter} takes several times as long. */
     public static String of(LocalDateTime time) {
-        return TIMESTAMP.format(time);
+        LocalDate date = time.toLocalDate();
+        StringBuilder text = date.getYear() >= 0 && date.getYear() <= YEAR_MAX
+                ? date(date.getYear(), date)
+                : new StringBuilder(date.toString());
+        return appendTime(text, time.toLocalTime()).toString();
+    }
+
+    /** Starts a text with a date, whose year is given without a sign. */
+    static StringBuilder date(int year, LocalDate date) {
+        StringBuilder text = new StringBuilder(32);
+        if (year > YEAR_MAX) {
+            text.append(year / (YEAR_MAX + 1));
+        }
+        appendPair(text, year / 100 % 100);
+        appendPair(text, year % 100);
+        appendPair(text.append('-'), date.getMonthValue());
+        appendPair(text.append('-'), date.getDayOfMonth());
+        return text;
+    }
+
+    /** Appends a time of day to a date, with as many digits after the second as it needs. */
+    static StringBuilder appendTime(StringBuilder text, LocalTime time) {
+        appendPair(text.append(' '), time.getHour());
+        appendPair(text.append(':'), time.getMinute());
+        appendPair(text.append(':'), time.getSecond());
+        if (time.getNano() > 0) {
+            text.append('.');
+        }
+        for (int rest = time.getNano(), unit = 100_000_000; rest > 0; rest %= unit, unit /= 10) {
+            text.append((char) ('0' + rest / unit));
+        }
+        return text;
+    }
+
+    private static void appendPair(StringBuilder text, int number) {
+        text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
     }
 
     /** Refuses text that UTF-8 can't encode: drivers would send a question mark. */

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class ColumnValues {
 
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
+    private static final int LONG_DIGITS = 18;
     private static final Pattern BITS = Pattern.compile("[01]+");
     private static final Pattern POSITION = Pattern.compile("\\s*\\+?\\d+\\s*");
 
@@ -152,7 +153,9 @@ final class ColumnValues {
             return value;
         }
         BigDecimal number = Numbers.toDecimal(value, 0);
-        return number.unscaledValue().bitLength() < Long.SIZE ? (Object) number.longValue() : number;
+        boolean isLong =
+                number.precision() <= LONG_DIGITS || number.unscaledValue().bitLength() < Long.SIZE;
+        return isLong ? (Object) number.longValue() : number;
     }
 
     /** Rounds the values of float fields only: a binary fraction is seldom the intended number. */

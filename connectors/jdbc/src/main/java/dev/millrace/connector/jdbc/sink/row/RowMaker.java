@@ -38,7 +38,15 @@ public final class RowMaker {
             String topic,
             @Nullable Object key,
             @Nullable Object value,
-            @Nullable String keyColumn) {}
+            @Nullable String keyColumn) {
+
+        boolean is(String topic, @Nullable Object key, @Nullable Object value, @Nullable String keyColumn) {
+            return Objects.equals(this.topic, topic)
+                    && Objects.equals(this.key, key)
+                    && Objects.equals(this.value, value)
+                    && Objects.equals(this.keyColumn, keyColumn);
+        }
+    }
 
     /**
      * A shape with its table.
@@ -54,6 +62,9 @@ public final class RowMaker {
     private final ColumnValues columnValues;
     private final Map<ShapeKey, Mapping> mappings = new HashMap<>();
     private final Set<String> warnings = new HashSet<>();
+
+    /** The entry for the last record. Most records are like the one before, and the hash of a schema is slow. */
+    private Map.@Nullable Entry<ShapeKey, Mapping> last;
 
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
         this.rules = rules;
@@ -90,6 +101,7 @@ public final class RowMaker {
 
     /** Forgets the known tables, which may have changed. */
     public void forget() {
+        last = null;
         mappings.clear();
         tables.forget();
     }
@@ -147,11 +159,13 @@ public final class RowMaker {
 
     private Mapping mapping(SinkRecord record) throws RowException {
         boolean usesKey = rules.primaryKey().mode() == PrimaryKey.Mode.RECORD_KEY;
-        ShapeKey key = new ShapeKey(
-                record.topic(),
-                usesKey ? form(record.keySchema(), record.key()) : null,
-                form(record.valueSchema(), record.value()),
-                shapes.infersKey(record) ? KeyColumn.of(record) : null);
+        Object keyForm = usesKey ? form(record.keySchema(), record.key()) : null;
+        Object valueForm = form(record.valueSchema(), record.value());
+        String keyColumn = shapes.infersKey(record) ? KeyColumn.of(record) : null;
+        if (last != null && last.getKey().is(record.topic(), keyForm, valueForm, keyColumn)) {
+            return last.getValue();
+        }
+        ShapeKey key = new ShapeKey(record.topic(), copy(keyForm), copy(valueForm), keyColumn);
         Mapping mapping = mappings.get(key);
         if (mapping == null) {
             mapping = mapping(shapes.of(record), record.value() == null);
@@ -160,7 +174,12 @@ public final class RowMaker {
             }
             mappings.put(key, mapping);
         }
+        last = Map.entry(key, mapping);
         return mapping;
+    }
+
+    private static @Nullable Object copy(@Nullable Object form) {
+        return form instanceof Set<?> fields ? new HashSet<>(fields) : form;
     }
 
     private static @Nullable Object form(@Nullable Schema schema, @Nullable Object part) {
@@ -168,7 +187,7 @@ public final class RowMaker {
             return struct.schema();
         }
         if (part instanceof Map<?, ?> map) {
-            return new HashSet<>(map.keySet());
+            return map.keySet();
         }
         if (part == null) {
             return null;

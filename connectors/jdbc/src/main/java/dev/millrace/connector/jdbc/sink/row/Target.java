@@ -22,9 +22,17 @@ public record Target(Catalog.Table definition, List<TableColumn> columns, int ke
         return Dialect.names(columns);
     }
 
+    public List<TableColumn> keyColumns() {
+        return columns.subList(0, keys);
+    }
+
+    public List<TableColumn> otherColumns() {
+        return columns.subList(keys, columns.size());
+    }
+
     /** Returns the columns that identify a row: the key of the settings, else that of the table. Empty without one. */
     public List<String> identity() {
-        return keys > 0 ? Dialect.names(columns.subList(0, keys)) : definition.primaryKey();
+        return keys > 0 ? Dialect.names(keyColumns()) : definition.primaryKey();
     }
 
     /** Returns the position of a column, or -1. */

@@ -28,6 +28,7 @@ import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts values for columns of dates, times of day and timestamps. The database reads text that is not in the form of ISO
@@ -94,7 +95,7 @@ final class TimeValues {
                             ? time.atOffset(ZoneOffset.UTC)
                             : value);
         }
-        Temporal time = BEYOND_THE_CALENDAR.matcher(text).lookingAt() ? null : TimeText.parse(text);
+        Temporal time = parse(text);
         if (time != null) {
             return fitted(column, time);
         }
@@ -102,6 +103,17 @@ final class TimeValues {
             requireWhole(column, text);
         }
         return text;
+    }
+
+    private static @Nullable Temporal parse(String text) throws ValueException {
+        try {
+            return TimeText.parse(text);
+        } catch (ValueException e) {
+            if (BEYOND_THE_CALENDAR.matcher(text).lookingAt()) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     /** Returns the value for a text column, with a moment as local time. */

@@ -1,0 +1,121 @@
+package dev.millrace.connector.jdbc.sink.postgres;
+
+import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.PostgresDialect;
+import dev.millrace.connector.jdbc.sql.PostgresText;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bulk statements of one transaction. They send each value as text, which the server reads as it reads a parameter. They
+ * need no further right and leave nothing in the session, so they work behind a pooler. Each transaction looks at its tables
+ * again, since COPY would silently ignore a rule that is added while the sink runs.
+ */
+public final class BulkStatements {
+
+    /** Fewer rows don't pay for the further round trips. */
+    public static final int ROWS_MIN = 100;
+
+    private final Connection connection;
+    private final Dialect dialect;
+    private final Map<TableName, BulkTable> tables = new HashMap<>();
+
+    private BulkStatements(Connection connection, Dialect dialect) {
+        this.connection = connection;
+        this.dialect = dialect;
+    }
+
+    /** Returns null for another database or driver. */
+    public static @Nullable BulkStatements of(Connection connection, Dialect dialect) throws SQLException {
+        return dialect instanceof PostgresDialect && hasDriver(connection)
+                ? new BulkStatements(connection, dialect)
+                : null;
+    }
+
+    /** Users may have removed the driver from the plugin. */
+    private static boolean hasDriver(Connection connection) throws SQLException {
+        try {
+            return connection.isWrapperFor(Class.forName("org.postgresql.PGConnection"));
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Sends rows with one target and action. Returns false if they need plain statements.
+     *
+     * @param rows upserts with each key once
+     */
+    public boolean execute(List<Row> rows) throws SQLException {
+        Row.Action action = rows.get(0).action();
+        if (action == Row.Action.UPDATE) {
+            // Of two rows whose keys are equal only to the database, a join would apply any one.
+            return false;
+        }
+        Target target = rows.get(0).target();
+        BulkTable table = table(target.table());
+        if (action == Row.Action.INSERT ? !table.takesCopy(target) : !table.takesArrays(target)) {
+            return false;
+        }
+        String name = dialect.quote(target.table());
+        String columns = target.names().stream().map(dialect::quote).collect(Collectors.joining(", ", "(", ")"));
+        switch (action) {
+            case INSERT -> CopyStream.send(connection, "COPY " + name + " " + columns + " FROM STDIN", rows);
+            case DELETE ->
+                sendArrays("DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")", rows);
+            default ->
+                sendArrays(
+                        "INSERT INTO " + name + " " + columns + " OVERRIDING SYSTEM VALUE " + select(table, target)
+                                + dialect.onConflict(target.keyColumns(), target.otherColumns()),
+                        rows);
+        }
+        return true;
+    }
+
+    private BulkTable table(TableName name) throws SQLException {
+        BulkTable table = tables.get(name);
+        if (table == null) {
+            table = BulkTable.read(connection, dialect.quote(name));
+            tables.put(name, table);
+        }
+        return table;
+    }
+
+    /** Returns a query that turns an array for each column into rows, in their order. */
+    private static String select(BulkTable table, Target target) {
+        return target.columns().stream()
+                .map(column -> unnest(table, column))
+                .collect(Collectors.joining(", ", "SELECT ", ""));
+    }
+
+    private static String unnest(BulkTable table, TableColumn column) {
+        BulkTable.Type type = table.type(column);
+        return type.hasArray()
+                ? "unnest(CAST(? AS " + type.name() + "[]))"
+                : "CAST(unnest(CAST(? AS text[])) AS " + type.name() + ")";
+    }
+
+    private void sendArrays(String sql, List<Row> rows) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int column = 0; column < rows.get(0).values().length; column++) {
+                List<@Nullable Object> values = new ArrayList<>(rows.size());
+                for (Row row : rows) {
+                    values.add(row.values()[column]);
+                }
+                statement.setString(column + 1, PostgresText.array(values, ','));
+            }
+            statement.execute();
+        }
+    }
+}

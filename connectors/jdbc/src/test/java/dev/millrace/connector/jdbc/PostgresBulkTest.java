@@ -1,0 +1,312 @@
+package dev.millrace.connector.jdbc;
+
+import static dev.millrace.connector.jdbc.SinkSuite.order;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Bulk statements leave a table as plain statements do. A column's default tells which statement has written a row. */
+@Tag("long")
+class PostgresBulkTest {
+
+    private static final String SENT_BY = "sent_by text DEFAULT substring(current_query() FROM '^COPY|unnest|VALUES')";
+    private static final String ORDERS =
+            "CREATE TABLE orders (id bigint PRIMARY KEY, item text, amount int, " + SENT_BY + ")";
+    private static final int ROWS = 300;
+
+    /** Too few rows for a bulk statement. */
+    private static final String PLAIN_BATCH = "50";
+
+    private record Kind(String type, Schema schema, Function<Random, Object> values) {}
+
+    private static final Schema TEXT = Schema.OPTIONAL_STRING_SCHEMA;
+
+    @SuppressWarnings("JavaUtilDate") // Connect's type for times.
+    private static final List<Kind> KINDS = List.of(
+            new Kind("text", TEXT, PostgresBulkTest::text),
+            new Kind("varchar(40)", TEXT, PostgresBulkTest::text),
+            new Kind("text", TEXT, random -> text(random).repeat(random.nextInt(300))),
+            new Kind("text", Schema.OPTIONAL_BOOLEAN_SCHEMA, Random::nextBoolean),
+            texts("char(3)", "", "a", "a  ", "äöü"),
+            texts("\"char\"", "", "a", "\\"),
+            texts("name", "pg", "a\tb"),
+            new Kind("smallint", Schema.OPTIONAL_INT8_SCHEMA, random -> (byte) random.nextInt()),
+            new Kind("bigint", Schema.OPTIONAL_INT64_SCHEMA, Random::nextLong),
+            texts("integer", "7", " -7 ", "7.0", "1e3"),
+            new Kind("real", Schema.OPTIONAL_FLOAT32_SCHEMA, random -> Float.intBitsToFloat(random.nextInt())),
+            new Kind("float8", Schema.OPTIONAL_FLOAT64_SCHEMA, random -> Double.longBitsToDouble(random.nextLong())),
+            texts("real", "NaN", "-Infinity", "-0.0", "1.4e-45", "3.4028235e38", "7.038531e-26"),
+            texts("float8", "NaN", "inf", "-0.0", "4.9e-324", "1.7976931348623157e308", "2e23"),
+            new Kind(
+                    "numeric",
+                    Decimal.builder(20).optional().build(),
+                    random -> new BigDecimal(new BigInteger(random.nextInt(200), random), 20)),
+            texts("numeric", "1e3", "0e-10", "0e5", "-0.00", "1.50", "1e-2000", "1e2000", "NaN", "Infinity"),
+            new Kind("numeric(8,2)", Schema.OPTIONAL_FLOAT64_SCHEMA, random -> random.nextDouble() * 1000),
+            texts("money", "1.50", "-3", "$1,000.25"),
+            new Kind("boolean", Schema.OPTIONAL_BOOLEAN_SCHEMA, Random::nextBoolean),
+            new Kind("bytea", Schema.OPTIONAL_BYTES_SCHEMA, PostgresBulkTest::bytes),
+            texts("bit(3)", "101", "000"),
+            texts("varbit(5)", "", "10110"),
+            texts("date", "2024-02-29", "-0043-03-15", "+12345-01-01", "infinity", "01/02/2024"),
+            texts("time(3)", "10:00", "24:00", "23:59:59.999"),
+            texts("timetz", "10:00:00.5+02:00", "00:00Z"),
+            texts("timestamp", "2024-03-01 10:00:00.000001", "0001-01-01T00:00:00", "2024-03-01T10:00:00Z", "epoch"),
+            texts("timestamptz(0)", "2024-10-27 02:30:00", "2024/03/01 10:00", "2024-03-01 10:00:00 CET"),
+            new Kind(
+                    "timestamptz",
+                    Timestamp.builder().optional().build(),
+                    random -> new Date(random.nextLong() % 200_000_000_000_000L)),
+            texts("interval(3)", "1", "1:30", "P1Y2M3DT4H5M6.78S", "-1 day +02:00", "PT-0.5S"),
+            new Kind("uuid", TEXT, random -> new UUID(random.nextLong(), random.nextLong()).toString()),
+            texts("json", "{\"a\":\t\"\\\\.\\n\",\r\n\"a\": 1}", "null"),
+            new Kind("jsonb", SchemaBuilder.array(TEXT).optional().build(), random -> List.of(text(random))),
+            texts("xml", "<a>\n</a>", "b"),
+            texts("inet", "192.0.2.7", "2001:db8::/32"),
+            texts("box", "(1,2),(3,4)"),
+            texts("int4range", "[1,5]", "empty"),
+            texts("tsvector", "'a b':1 c"),
+            texts("mood", "sad", "NULL"),
+            texts("pair", "(1,\"a, b\")", "(,)"),
+            texts("price", "1.5", "999.99"),
+            texts("prices", "[1.5, null]", "{}"),
+            new Kind(
+                    "text[]",
+                    SchemaBuilder.array(TEXT).optional().build(),
+                    random -> Arrays.asList(text(random), null)),
+            texts("int[]", "[[1,2],[3,4]]", "[0:1]={5,6}", "[]"),
+            texts("varchar(2)[]", "[\"ab\"]"),
+            texts("bytea[]", "[\"AP8=\"]"),
+            texts("box[]", "[\"(1,2),(3,4)\", \"(0,0),(1,1)\"]"));
+
+    private final TestSink sink = TestSink.on(TestDatabase.POSTGRESQL);
+    private final Worker worker = Worker.tolerant();
+
+    @AfterEach
+    void stop() {
+        sink.close();
+    }
+
+    private static Kind texts(String type, String... values) {
+        return new Kind(type, TEXT, random -> values[random.nextInt(values.length)]);
+    }
+
+    private static String text(Random random) {
+        String[] parts = {"\\", "\\.", "\\N", "\n", "\r", "\t", "\"", "'", ",", "{", "NULL", " ", "a", "ß", "😀", "\b"};
+        return random.ints(random.nextInt(6), 0, parts.length)
+                .mapToObj(part -> parts[part])
+                .collect(Collectors.joining());
+    }
+
+    private static byte[] bytes(Random random) {
+        byte[] bytes = new byte[random.nextInt(9)];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    private static List<SinkRecord> records(long from, int count, LongFunction<SinkRecord> record) {
+        return LongStream.range(from, from + count).mapToObj(record).toList();
+    }
+
+    private static List<SinkRecord> orders(long from) {
+        return records(from, ROWS, offset -> order(offset, offset, "axe", 1));
+    }
+
+    private void execute(String script) {
+        sink.database.useTransaction(handle -> {
+            try (var statement = handle.getConnection().createStatement()) {
+                statement.execute(script);
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+    }
+
+    private List<String> statements(String table) {
+        return sink.texts("SELECT sent_by, count(*) FROM " + table + " GROUP BY 1 ORDER BY 1");
+    }
+
+    private JdbcSinkTask start(Worker worker, String mode, String... more) {
+        List<String> settings = new ArrayList<>(
+                List.of("insert.mode", mode, "pk.mode", "record_value", "pk.fields", "id", "auto.create", "false"));
+        settings.addAll(List.of(more));
+        return sink.start(worker, settings.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"insert, COPY", "upsert, unnest"})
+    void values_of_all_types_arrive_as_by_plain_statements(String mode, String statement) {
+        execute("CREATE TYPE mood AS ENUM ('sad', 'NULL'); CREATE TYPE pair AS (n int, t text);"
+                + " CREATE DOMAIN price AS numeric(5, 2); CREATE DOMAIN prices AS price[]");
+        SchemaBuilder builder = SchemaBuilder.struct().field("id", Schema.INT64_SCHEMA);
+        StringBuilder columns = new StringBuilder("id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
+                + " twice bigint GENERATED ALWAYS AS (2 * id) STORED, absent int DEFAULT 7, " + SENT_BY);
+        for (int i = 0; i < KINDS.size(); i++) {
+            builder.field("c" + i, KINDS.get(i).schema());
+            columns.append(", c").append(i).append(' ').append(KINDS.get(i).type());
+        }
+        Schema schema = builder.build();
+        Random random = new Random(1);
+        List<SinkRecord> records = records(0, 2 * ROWS, offset -> {
+            Struct value = new Struct(schema).put("id", mode.equals("insert") ? offset : random.nextInt(ROWS));
+            for (int i = 0; i < KINDS.size(); i++) {
+                value.put(
+                        "c" + i,
+                        random.nextInt(10) == 0 ? null : KINDS.get(i).values().apply(random));
+            }
+            return Worker.record(offset, null, null, schema, value);
+        });
+
+        for (String table : List.of("bulk", "plain")) {
+            execute("CREATE TABLE " + table + " (" + columns + ")");
+            String batchSize = table.equals("bulk") ? String.valueOf(ROWS) : PLAIN_BATCH;
+            start(
+                            worker,
+                            mode,
+                            "name",
+                            table,
+                            "table.name.format",
+                            table,
+                            "batch.size",
+                            batchSize,
+                            "db.timezone",
+                            "Europe/Berlin")
+                    .put(records);
+        }
+
+        assertThat(worker.reasons).isEmpty();
+        assertThat(sink.texts("SELECT DISTINCT sent_by FROM bulk")).containsExactly(statement);
+        assertThat(sink.texts("SELECT DISTINCT sent_by FROM plain")).containsExactly("VALUES");
+        execute("ALTER TABLE bulk DROP sent_by; ALTER TABLE plain DROP sent_by");
+        assertThat(sink.texts("SELECT CAST(t AS text) FROM bulk t ORDER BY id"))
+                .isEqualTo(sink.texts("SELECT CAST(t AS text) FROM plain t ORDER BY id"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"insert", "upsert"})
+    void bad_rows_cost_one_row_each_with_the_lines_of_plain_statements(String mode) {
+        List<SinkRecord> records = records(
+                0, 4 * ROWS, offset -> order(offset, offset, offset % 500 == 7 ? "{" : "{}", offset == 900 ? -1 : 1));
+        Worker plain = Worker.tolerant();
+        execute("CREATE TABLE orders (id bigint PRIMARY KEY, item json, amount int CHECK (amount > 0), " + SENT_BY
+                + ")");
+        start(plain, mode, "name", "plain", "batch.size", PLAIN_BATCH).put(records);
+        execute("TRUNCATE orders");
+
+        start(worker, mode).put(records);
+
+        assertThat(worker.reasons).hasSize(4).isEqualTo(plain.reasons);
+        assertThat(sink.texts("SELECT count(*), count(DISTINCT sent_by) FROM orders"))
+                .containsExactly((4 * ROWS - 4) + " 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE orders ENABLE ROW LEVEL SECURITY",
+                "CREATE RULE log AS ON INSERT TO orders DO ALSO NOTIFY orders",
+                "CREATE TRIGGER same BEFORE UPDATE ON orders FOR EACH ROW"
+                        + " EXECUTE FUNCTION suppress_redundant_updates_trigger()",
+                "ALTER TABLE orders RENAME TO base; CREATE VIEW orders AS SELECT * FROM base",
+                "CREATE DOMAIN code AS text; ALTER TABLE orders ADD absent code"
+            })
+    void a_table_gets_plain_statements_from_a_change_on(String change) {
+        execute(ORDERS);
+        JdbcSinkTask task = start(worker, "insert");
+        task.put(orders(0));
+        execute(change);
+        task.put(orders(ROWS));
+        task.flush(Map.of());
+        assertThat(statements("orders")).containsExactly("COPY " + ROWS, "VALUES " + ROWS);
+    }
+
+    @Test
+    void an_interval_with_fields_is_read_as_a_parameter() {
+        execute("CREATE TABLE orders (id bigint, item interval minute to second, amount int)");
+        start(worker, "insert").put(records(0, ROWS, offset -> order(offset, offset, "1:30", 1)));
+        assertThat(sink.texts("SELECT DISTINCT CAST(item AS text) FROM orders")).containsExactly("01:30:00");
+    }
+
+    @Test
+    void a_partitioned_table_gets_copy_until_a_partition_is_foreign() {
+        execute("CREATE TABLE orders (id bigint, item text, amount int, " + SENT_BY + ") PARTITION BY RANGE (id);"
+                + " CREATE TABLE recent PARTITION OF orders FOR VALUES FROM (0) TO (MAXVALUE)");
+        JdbcSinkTask task = start(worker, "insert");
+        task.put(orders(0));
+        execute("CREATE FOREIGN DATA WRAPPER nothing; CREATE SERVER archive FOREIGN DATA WRAPPER nothing;"
+                + " CREATE FOREIGN TABLE old PARTITION OF orders FOR VALUES FROM (MINVALUE) TO (0) SERVER archive");
+        task.put(orders(ROWS));
+        task.flush(Map.of());
+        assertThat(statements("recent")).containsExactly("COPY " + ROWS, "VALUES " + ROWS);
+    }
+
+    /** The user may not name the type, which the cast of an array does. */
+    @Test
+    void a_table_that_refuses_a_bulk_statement_gets_plain_ones() {
+        execute("CREATE SCHEMA hidden; CREATE TYPE hidden.tool AS ENUM ('axe');"
+                + ORDERS.replace("item text", "item hidden.tool")
+                + "; DROP ROLE IF EXISTS loader; CREATE ROLE loader LOGIN; GRANT ALL ON orders TO loader");
+        start(
+                        worker,
+                        "upsert",
+                        "connection.url",
+                        sink.url.replace("user=postgres", "user=loader"),
+                        "exactly.once",
+                        "false")
+                .put(orders(0));
+        assertThat(statements("orders")).containsExactly("VALUES " + ROWS);
+    }
+
+    @Test
+    void changes_of_one_key_keep_their_order() {
+        execute(ORDERS);
+        List<SinkRecord> records = records(0, 3 * ROWS, offset -> {
+            long id = offset < ROWS ? offset : offset % ROWS / 2 + (offset < 2 * ROWS ? 0 : 100);
+            SinkRecord order = order(offset, id, "axe", (int) offset);
+            return offset / ROWS == 1
+                    ? Worker.record(offset, Schema.INT64_SCHEMA, id, null, null)
+                    : Worker.record(offset, Schema.INT64_SCHEMA, id, order.valueSchema(), order.value());
+        });
+
+        start(worker, "upsert", "pk.mode", "record_key", "delete.enabled", "true")
+                .put(records);
+
+        assertThat(sink.texts("SELECT id, amount, sent_by FROM orders ORDER BY id"))
+                .isEqualTo(LongStream.range(100, ROWS)
+                        .mapToObj(id -> id + " " + (id < 250 ? 2 * ROWS + 2 * (id - 100) + 1 : id) + " unnest")
+                        .toList());
+    }
+
+    @Test
+    void a_copy_has_no_more_rows_than_the_batch_size() {
+        execute("CREATE TABLE orders (id bigint, item text, amount int)");
+        start(worker, "insert", "batch.size", "100").put(orders(0));
+        assertThat(sink.texts("SELECT count(*) FROM orders GROUP BY CAST(cmin AS text)"))
+                .containsExactly("100", "100", "100");
+    }
+}
