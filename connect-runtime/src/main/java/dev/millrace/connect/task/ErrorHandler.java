@@ -103,6 +103,7 @@ public final class ErrorHandler {
     /** Gives up the current record. */
     RecordSkippedException giveUpOrFail(Stage stage, Class<?> executing, Exception error) {
         Failures.throwIfOutOfMemory(error);
+        Failures.throwIfRegistryFailed(error);
         FailedRecord failed = new FailedRecord(task, stage, executing, error, consumed, source);
         giveUp(failed);
         return new RecordSkippedException(failed);

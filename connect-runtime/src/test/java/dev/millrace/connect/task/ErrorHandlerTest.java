@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connect.plan.TaskId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,6 +61,32 @@ class ErrorHandlerTest {
                 .isInstanceOf(ConnectException.class)
                 .hasStackTraceContaining("Tolerance exceeded")
                 .hasMessageContaining("odd");
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void retries_but_never_skips_a_record_for_a_schema_registry_that_is_away() {
+        class RegistryUnavailableException extends RuntimeException {
+            RegistryUnavailableException() {
+                super("the registry is unavailable");
+            }
+        }
+        failures.addAll(Collections.nCopies(100, new RetriableException(new RegistryUnavailableException())));
+
+        assertThatThrownBy(() -> run(handler(Map.of("errors.tolerance", "all", "errors.retry.timeout", "1000"))))
+                .isInstanceOf(ConnectException.class)
+                .hasMessage("the registry is unavailable");
+        assertThat(failures).hasSizeLessThan(99);
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void never_skips_a_record_for_a_schema_that_the_registry_refuses() {
+        class RegistryRefusedException extends RuntimeException {}
+        failures.add(new ConnectException(new RegistryRefusedException()));
+
+        assertThatThrownBy(() -> run(handler(Map.of("errors.tolerance", "all"))))
+                .isInstanceOf(ConnectException.class);
         assertThat(reported).isEmpty();
     }
 
