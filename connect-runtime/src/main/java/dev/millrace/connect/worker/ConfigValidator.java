@@ -339,11 +339,18 @@ final class ConfigValidator {
         }
         String prefix = setting + ".";
         try {
-            ConfigDef definition = PluginDefinition.of(
-                    plugins.find(type, name, setting).preferVersion(config.get(prefix + PluginVersions.SETTING)));
+            Plugin plugin =
+                    plugins.find(type, name, setting).preferVersion(config.get(prefix + PluginVersions.SETTING));
+            ConfigDef definition = PluginDefinition.of(plugin);
             Map<String, String> given = ConnectorDefinition.withPrefix(prefix, config);
             given.put(ConverterConfig.TYPE_CONFIG, part);
-            return SettingAnswers.settings(definition.configKeys(), definition.validateAll(given)).stream()
+            boolean workersRegistry = DefaultRegistry.addTo(given, plugin, worker);
+            Map<String, ConfigValue> values = definition.validateAll(given);
+            ConfigValue url = values.get(WorkerConfig.SCHEMA_REGISTRY_URL);
+            if (workersRegistry && url != null) {
+                url.value(null); // The worker's URL may contain a password.
+            }
+            return SettingAnswers.settings(definition.configKeys(), values).stream()
                     .map(judged -> SettingAnswers.prefixed(prefix, judged))
                     .toList();
         } catch (ConnectException e) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.Task;
@@ -94,9 +95,25 @@ public final class ConfiguredPlugins {
     }
 
     public Converters converters(Map<String, String> connectorConfig) {
+        return converters(connectorConfig, true);
+    }
+
+    /** Returns converters for records that are only shown. They leave the schema registry unchanged. */
+    public Converters convertersThatRegisterNothing(Map<String, String> connectorConfig) {
+        return converters(connectorConfig, false);
+    }
+
+    /** Returns the converter of a connector's keys or values, if it is Millrace's Avro converter. */
+    public Optional<Converter> avroConverter(boolean isKey, Map<String, String> connectorConfig) {
+        return DefaultRegistry.isFor(converterPlugin(isKey, connectorConfig))
+                ? Optional.of(converter(isKey, connectorConfig, true))
+                : Optional.empty();
+    }
+
+    private Converters converters(Map<String, String> connectorConfig, boolean mayRegister) {
         return new Converters(
-                converter("key.converter", config.keyConverter(), true, connectorConfig),
-                converter("value.converter", config.valueConverter(), false, connectorConfig),
+                converter(true, connectorConfig, mayRegister),
+                converter(false, connectorConfig, mayRegister),
                 headerConverter(connectorConfig),
                 ConfiguredPlugins::namedClass);
     }
@@ -113,15 +130,29 @@ public final class ConfiguredPlugins {
         return converter instanceof ExactJsonConverter ? JsonConverter.class : PluginProxy.classOf(converter);
     }
 
-    private Converter converter(String setting, String standard, boolean isKey, Map<String, String> connectorConfig) {
-        String name = connectorConfig.get(setting);
-        Plugin plugin = converterPlugin(PluginType.CONVERTER, setting, standard, connectorConfig);
+    private Converter converter(boolean isKey, Map<String, String> connectorConfig, boolean mayRegister) {
+        String setting = isKey ? WorkerConfig.KEY_CONVERTER : WorkerConfig.VALUE_CONVERTER;
+        Plugin plugin = converterPlugin(isKey, connectorConfig);
+        Map<String, Object> settings = converterSettings(
+                setting,
+                connectorConfig.get(setting) != null,
+                isKey ? ConverterType.KEY : ConverterType.VALUE,
+                connectorConfig);
+        DefaultRegistry.addTo(settings, plugin, config);
+        if (!mayRegister) {
+            DefaultRegistry.keepUnchanged(settings, plugin);
+        }
         Converter converter = newConverter(plugin, Converter.class);
-        converter.configure(
-                converterSettings(
-                        setting, name != null, isKey ? ConverterType.KEY : ConverterType.VALUE, connectorConfig),
-                isKey);
+        converter.configure(settings, isKey);
         return converter;
+    }
+
+    private Plugin converterPlugin(boolean isKey, Map<String, String> connectorConfig) {
+        return isKey
+                ? converterPlugin(
+                        PluginType.CONVERTER, WorkerConfig.KEY_CONVERTER, config.keyConverter(), connectorConfig)
+                : converterPlugin(
+                        PluginType.CONVERTER, WorkerConfig.VALUE_CONVERTER, config.valueConverter(), connectorConfig);
     }
 
     /** A worker's file may name the version of another Kafka release's converters, so that version is only preferred. */

@@ -31,6 +31,7 @@ public final class WorkerConfig {
     public static final String KEY_CONVERTER = "key.converter";
     public static final String VALUE_CONVERTER = "value.converter";
     public static final String HEADER_CONVERTER = "header.converter";
+    public static final String SCHEMA_REGISTRY_URL = "schema.registry.url";
     public static final String CONFIG_TOPIC = "config.storage.topic";
     public static final String OFFSET_TOPIC = "offset.storage.topic";
     public static final String STATUS_TOPIC = "status.storage.topic";
@@ -75,6 +76,12 @@ public final class WorkerConfig {
                     SIMPLE_HEADERS,
                     Importance.LOW,
                     "Converter of record headers, for connectors that set none.")
+            .define(
+                    SCHEMA_REGISTRY_URL,
+                    ConfigDef.Type.STRING,
+                    "http://127.0.0.1:8083",
+                    Importance.MEDIUM,
+                    "Schema registry of Avro converters that name none. A server sets it to its own registry.")
             .define(
                     CONFIG_TOPIC,
                     ConfigDef.Type.STRING,
@@ -283,6 +290,11 @@ public final class WorkerConfig {
 
     public String headerConverter() {
         return parsed.getString(HEADER_CONVERTER);
+    }
+
+    /** Returns one URL, or several with commas. They may contain a password. */
+    public String schemaRegistryUrl() {
+        return parsed.getString(SCHEMA_REGISTRY_URL);
     }
 
     /** Has one partition, so that configs are read in the order of writing. */

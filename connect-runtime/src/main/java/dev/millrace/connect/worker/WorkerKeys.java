@@ -113,6 +113,9 @@ final class WorkerKeys {
     /** Returns whether a key begins with a word that begins no known key, such as {@code oauth.}. */
     private boolean hasForeignPrefix(String key) {
         String prefix = key.substring(0, key.indexOf('.') + 1);
-        return Stream.concat(known.stream(), PREFIXES.stream()).noneMatch(name -> name.startsWith(prefix));
+        return Stream.concat(known.stream(), PREFIXES.stream())
+                // Plugins read further settings of a registry from the worker's.
+                .filter(name -> !name.equals(WorkerConfig.SCHEMA_REGISTRY_URL))
+                .noneMatch(name -> name.startsWith(prefix));
     }
 }

@@ -6,6 +6,7 @@ import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.task.PlainValues;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.DeadLetter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,11 +14,17 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists, shows and replays dead letters. All state is in topics, so any worker serves any connector. Thread-safe. */
 public final class DeadLetterRequests {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRequests.class);
 
     private static final int LISTED_MAX = 10_000;
     private static final int REPLAYED_MAX = 100_000;
@@ -66,10 +73,29 @@ public final class DeadLetterRequests {
                                 : value));
             });
             return new DeadLetter.Content(
-                    summary(letter),
-                    PlainValues.serialized(letter.record().key()),
-                    PlainValues.serialized(letter.record().value()),
-                    headers);
+                    summary(letter), shown(queue, letter, true), shown(queue, letter, false), headers);
+        }
+    }
+
+    /** Shows a letter's key or value. Avro that a sink's converter can read becomes JSON text. */
+    private JsonNode shown(ConnectorQueue queue, ConnectorQueue.Letter letter, boolean isKey) {
+        byte[] bytes = isKey ? letter.record().key() : letter.record().value();
+        if (bytes == null || queue.owner().type() != ConnectorType.SINK) {
+            return PlainValues.serialized(bytes);
+        }
+        String topic = Objects.requireNonNullElse(letter.header(ErrorHeaders.TOPIC), queue.topic());
+        try {
+            return worker.worker()
+                    .plugins()
+                    .avroConverter(isKey, queue.owner().config())
+                    .map(converter ->
+                            converter.toConnectData(topic, letter.record().headers(), bytes))
+                    .<JsonNode>map(data -> TextNode.valueOf(
+                            PlainValues.json(data.schema(), data.value()).toString()))
+                    .orElseGet(() -> PlainValues.serialized(bytes));
+        } catch (KafkaException e) {
+            LOG.debug("A dead letter is shown as bytes. letter={}", letter.id(), e);
+            return PlainValues.serialized(bytes);
         }
     }
 

@@ -24,7 +24,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/** Passes records through the stages of connector configs, without a worker. Writes no record and no offset. */
+/** Passes records through the stages of connector configs, without a worker. Writes no record, offset or schema. */
 public final class DryRun implements AutoCloseable {
 
     private final WorkerConfig worker;
@@ -47,8 +47,8 @@ public final class DryRun implements AutoCloseable {
         Map<String, String> config = secrets.resolve(raw);
         Plugin plugin = plugins.connector(config);
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
-            Converters converters = plugins.converters(config);
             if (plugin.type() == PluginType.SOURCE) {
+                Converters converters = plugins.convertersThatRegisterNothing(config);
                 try (Transformations<SourceRecord> chain = plugins.transformations(config)) {
                     return new SourceSample(plugins, config, count)
                             .take(timeout).stream()
@@ -56,6 +56,7 @@ public final class DryRun implements AutoCloseable {
                                     .toList();
                 }
             }
+            Converters converters = plugins.converters(config);
             try (Transformations<SinkRecord> chain = plugins.transformations(config)) {
                 return SinkSample.take(worker, config, count, timeout).stream()
                         .map(record -> stages(config).ofSink(record, converters, chain))

@@ -1,0 +1,40 @@
+package dev.millrace.connect.worker;
+
+import dev.millrace.connect.plugin.Plugin;
+import java.util.Map;
+
+/**
+ * Gives the worker's schema registry to Millrace's Avro converter. The URL is added each time that a converter is made and is
+ * never stored, since a server's port may change. Other converters get nothing.
+ */
+public final class DefaultRegistry {
+
+    public static final String AVRO_CONVERTER = "dev.millrace.schemas.converter.AvroConverter";
+
+    /** The converter keeps the schemas of this URL in memory. */
+    private static final String IN_MEMORY = "mock://preview";
+
+    private DefaultRegistry() {}
+
+    static boolean isFor(Plugin converter) {
+        return converter.className().equals(AVRO_CONVERTER);
+    }
+
+    /** Adds the worker's registry to a converter's settings that name none, and returns whether it did. */
+    static boolean addTo(Map<String, ? super String> settings, Plugin converter, WorkerConfig worker) {
+        Object own = settings.get(WorkerConfig.SCHEMA_REGISTRY_URL);
+        boolean lacking = isFor(converter) && (own == null || own.toString().isBlank());
+        if (lacking) {
+            settings.put(WorkerConfig.SCHEMA_REGISTRY_URL, worker.schemaRegistryUrl());
+        }
+        return lacking;
+    }
+
+    /** Changes a converter's settings so that it registers its schemas in memory only. */
+    static void keepUnchanged(Map<String, Object> settings, Plugin converter) {
+        String registers = String.valueOf(settings.get("auto.register.schemas")).strip();
+        if (isFor(converter) && !registers.equalsIgnoreCase("false")) {
+            settings.put(WorkerConfig.SCHEMA_REGISTRY_URL, IN_MEMORY);
+        }
+    }
+}
