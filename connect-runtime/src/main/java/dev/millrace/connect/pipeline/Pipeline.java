@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory the file's folder, the base of relative paths
  * @param variables the values in use, including defaults
  * @param finite whether the pipeline ends when its input is processed, unless the command line says otherwise
+ * @param format the format of the topics, which the connectors' configs already have
  * @param classPath jars and folders with the classes of the jobs
  * @param topics by name, in the order of the file
  * @param connectors complete configs by name, as {@code PUT /connectors/{name}/config} takes them
@@ -26,6 +27,7 @@ public record Pipeline(
         Path directory,
         Map<String, String> variables,
         boolean finite,
+        Format format,
         List<Path> classPath,
         Map<String, Topic> topics,
         Map<String, Map<String, String>> connectors,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.millrace.connect.worker.WorkerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,6 +161,8 @@ public final class PipelineFile {
         filled.remove("tests");
         fill(filled, List.of(), values);
         PipelineKeys bound = PipelineKeys.in(this::at, filled);
+        Format format = Format.of(bound.format(), at(List.of("format")));
+        String registryUrl = isEmpty(bound.registryUrl()) ? null : bound.registryUrl();
 
         Map<String, Pipeline.Topic> topics = new LinkedHashMap<>();
         orEmpty(bound.topics()).forEach((name, topic) -> {
@@ -173,11 +176,13 @@ public final class PipelineFile {
                         + " is empty: indent its settings below it");
             }
             if (holds(config.get(CONDITION)) && isEmpty(config.get(NEGATED_CONDITION))) {
-                connectors.put(name, connector(name, config, values));
+                Map<String, String> complete = connector(name, config, values);
+                format.applyTo(complete, registryUrl);
+                connectors.put(name, complete);
             }
         });
         Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
-        orEmpty(bound.jobs()).forEach((name, job) -> jobs.put(name, job(name, job)));
+        orEmpty(bound.jobs()).forEach((name, job) -> jobs.put(name, job(name, job, registryUrl)));
         if (topics.isEmpty() && connectors.isEmpty() && jobs.isEmpty()) {
             throw new PipelineException(file + ": nothing to run: declare topics:, connectors: or jobs:");
         }
@@ -192,6 +197,7 @@ public final class PipelineFile {
                 directory,
                 Map.copyOf(values),
                 Boolean.TRUE.equals(bound.finite()),
+                format,
                 (bound.classpath() == null ? List.<String>of() : bound.classpath())
                         .stream().map(directory::resolve).toList(),
                 topics,
@@ -283,13 +289,16 @@ public final class PipelineFile {
         return complete;
     }
 
-    private Pipeline.Job job(String name, PipelineKeys.@Nullable Job job) {
+    private Pipeline.Job job(String name, PipelineKeys.@Nullable Job job, @Nullable String registryUrl) {
         if (job == null || job.className() == null) {
             throw new PipelineException(at(List.of("jobs", name)) + ": jobs." + name + ": class is missing");
         }
         TopicNames.requirePart(name, file + ": jobs: '" + name + "'");
-        return new Pipeline.Job(
-                job.className(), Map.copyOf(orEmpty(job.config())), Map.copyOf(orEmpty(job.settings())));
+        Map<String, String> config = new HashMap<>(orEmpty(job.config()));
+        if (registryUrl != null) {
+            config.putIfAbsent(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
+        }
+        return new Pipeline.Job(job.className(), Map.copyOf(config), Map.copyOf(orEmpty(job.settings())));
     }
 
     private Pipeline.Errors errors(PipelineKeys.@Nullable Errors errors) {

@@ -20,6 +20,8 @@ record PipelineKeys(
         @Nullable String name,
         @Nullable String description,
         @Nullable Boolean finite,
+        @Nullable String format,
+        @JsonProperty("schema.registry.url") @Nullable String registryUrl,
         @Nullable List<String> classpath,
         @Nullable Map<String, @Nullable Topic> topics,
         @Nullable Map<String, Map<String, String>> connectors,

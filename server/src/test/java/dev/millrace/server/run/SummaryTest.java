@@ -2,6 +2,7 @@ package dev.millrace.server.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.pipeline.Format;
 import dev.millrace.connect.pipeline.Pipeline;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ class SummaryTest {
             Path.of("/p"),
             Map.of(),
             true,
+            Format.UNSET,
             List.of(),
             Map.of(),
             Map.of(),
