@@ -19,6 +19,11 @@
       <groupId>io.undertow</groupId>
       <artifactId>undertow-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-broker</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
