@@ -1,23 +1,20 @@
 package dev.millrace.connect.json;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.cache.Cache;
@@ -48,26 +45,43 @@ public final class ExactJsonConverter extends JsonConverter {
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
+    /** For a payload without its envelope, which is the first level of nesting and has decided the encoding. */
+    private static final JsonFactory PAYLOADS = JSON.getFactory()
+            .rebuild()
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(StreamReadConstraints.DEFAULT_MAX_DEPTH - 1)
+                    .build())
+            .streamWriteConstraints(StreamWriteConstraints.builder()
+                    .maxNestingDepth(StreamWriteConstraints.DEFAULT_MAX_DEPTH - 1)
+                    .build())
+            .build();
+
     private JsonConverterConfig config;
     private ValueReader reader;
+    private ValueReader envelopedReader;
     private ValueWriter writer;
     private SchemaReader schemaReader;
-    private Cache<JsonNode, Schema> readSchemas;
-    private Cache<Schema, SerializableString> writtenSchemas;
+    private Cache<JsonNode, ReadPlan> plans;
+    private ReadPrefixes readPrefixes;
+    private WrittenPrefixes writtenPrefixes;
 
     /** The schema of all records, from {@code schema.content}. Records then have no envelope. */
-    private @Nullable Schema fixedSchema;
+    private @Nullable ReadPlan fixedPlan;
+
+    public ExactJsonConverter() {
+        super(false); // Kafka's own mappers stay unused, so they need no generated code.
+    }
 
     @Override
     public void configure(Map<String, ?> settings) {
         super.configure(settings);
         config = new JsonConverterConfig(settings);
-        readSchemas = new SynchronizedCache<>(new LRUCache<>(config.schemaCacheSize()));
-        writtenSchemas = new SynchronizedCache<>(new LRUCache<>(config.schemaCacheSize()));
+        plans = new SynchronizedCache<>(new LRUCache<>(config.schemaCacheSize()));
         schemaReader = new SchemaReader(config.replaceNullWithDefault());
         byte[] content = config.schemaContent();
         try {
-            fixedSchema = content == null || !config.schemasEnabled() ? null : schema(JSON.readTree(content));
+            fixedPlan = content == null || !config.schemasEnabled() ? null : plan(JSON.readTree(content));
         } catch (IOException e) {
             throw new DataException("schema.content is not JSON: correct it", e);
         }
@@ -75,12 +89,17 @@ public final class ExactJsonConverter extends JsonConverter {
         var defaults = new NullDefaults(
                 config.replaceNullWithDefault(),
                 settings.containsKey(JsonConverterConfig.REPLACE_NULL_WITH_DEFAULT_CONFIG));
-        reader = new ValueReader(new Place(part, readsEnvelopes()), defaults);
-        writer = new ValueWriter(new Place(part, config.schemasEnabled()), config, defaults);
+        reader = new ValueReader(new Place(part, false), defaults);
+        envelopedReader = new ValueReader(new Place(part, true), defaults);
+        writer = new ValueWriter(new Place(part, false), config, defaults);
+        var defaultsWriter = new ValueWriter(
+                new Place(part + "'s schema", false), config, new NullDefaults(config.replaceNullWithDefault(), true));
+        readPrefixes = new ReadPrefixes(config.schemaCacheSize());
+        writtenPrefixes = new WrittenPrefixes(PAYLOADS, new SchemaWriter(defaultsWriter), config.schemaCacheSize());
     }
 
     private boolean readsEnvelopes() {
-        return config.schemasEnabled() && fixedSchema == null;
+        return config.schemasEnabled() && fixedPlan == null;
     }
 
     @Override
@@ -88,41 +107,20 @@ public final class ExactJsonConverter extends JsonConverter {
         if (schema == null && value == null) {
             return null;
         }
-        var bytes = new ByteArrayOutputStream(0);
-        try (JsonGenerator json = JSON.getFactory().createGenerator(bytes)) {
-            if (config.schemasEnabled()) {
-                writeEnvelope(json, schema, value);
-            } else {
+        boolean enveloped = config.schemasEnabled();
+        try {
+            RecordOutput output = enveloped ? RecordOutput.after(writtenPrefixes.of(schema)) : RecordOutput.plain();
+            try (JsonGenerator json = (enveloped ? PAYLOADS : JSON.getFactory()).createGenerator(output)) {
                 writer.write(json, schema, value);
             }
+            if (enveloped) {
+                output.write('}');
+            }
+            return output.toByteArray();
         } catch (IOException e) {
             throw new DataException(
                     "The " + config.type().getName() + " cannot be written as JSON: " + e.getMessage(), e);
         }
-        return bytes.toByteArray();
-    }
-
-    private void writeEnvelope(JsonGenerator json, @Nullable Schema schema, @Nullable Object value) throws IOException {
-        json.writeStartObject();
-        json.writeFieldName(SCHEMA);
-        if (schema == null) {
-            json.writeNull();
-        } else {
-            json.writeRawValue(text(schema));
-        }
-        json.writeFieldName(PAYLOAD);
-        writer.write(json, schema, value);
-        json.writeEndObject();
-    }
-
-    private SerializableString text(Schema schema) throws IOException {
-        SerializableString text = writtenSchemas.get(schema);
-        if (text == null) {
-            // Jackson escapes surrogates only when it writes bytes.
-            text = new SerializedString(new String(JSON.writeValueAsBytes(asJsonSchema(schema)), UTF_8));
-            writtenSchemas.put(schema, text);
-        }
-        return text;
     }
 
     @Override
@@ -130,13 +128,31 @@ public final class ExactJsonConverter extends JsonConverter {
         if (bytes == null) {
             return SchemaAndValue.NULL;
         }
+        SchemaAndValue known = readsEnvelopes() ? readAfterPrefix(bytes) : null;
+        return known != null ? known : readWhole(bytes);
+    }
+
+    /** Reads only the payload. Returns null for a new schema, and for a bad record: its error needs the whole text. */
+    private @Nullable SchemaAndValue readAfterPrefix(byte[] bytes) {
+        ReadPrefixes.Prefix prefix = readPrefixes.of(bytes);
+        if (prefix == null || bytes[bytes.length - 1] != '}') {
+            return null;
+        }
+        try (JsonParser json = PAYLOADS.createParser(bytes, prefix.length(), bytes.length - prefix.length() - 1)) {
+            json.nextToken();
+            SchemaAndValue result = read(reader, json, prefix.plan());
+            return json.nextToken() == null ? result : null;
+        } catch (IOException | DataException e) {
+            return null;
+        }
+    }
+
+    private SchemaAndValue readWhole(byte[] bytes) {
         try (JsonParser json = JSON.createParser(bytes)) {
             if (json.nextToken() == null && !config.schemasEnabled()) {
                 return SchemaAndValue.NULL;
             }
-            SchemaAndValue result = readsEnvelopes()
-                    ? readEnvelope(json, bytes)
-                    : new SchemaAndValue(fixedSchema, reader.read(json, fixedSchema));
+            SchemaAndValue result = readsEnvelopes() ? readEnvelope(json, bytes) : read(reader, json, fixedPlan);
             if (json.nextToken() != null) {
                 throw new DataException("The " + config.type().getName() + " has more than one JSON value"
                         + position(json.currentTokenLocation()) + ": write each as a record");
@@ -153,45 +169,51 @@ public final class ExactJsonConverter extends JsonConverter {
     private SchemaAndValue readEnvelope(JsonParser json, byte[] bytes) throws IOException {
         String first = json.isExpectedStartObjectToken() ? json.nextFieldName() : null;
         if (SCHEMA.equals(first)) {
-            Schema schema = readSchema(json);
+            ReadPlan plan = readSchema(json);
             requireEnvelope(PAYLOAD.equals(json.nextFieldName()));
-            SchemaAndValue result = readPayload(json, schema);
+            json.nextToken();
+            long payloadAt = json.currentTokenLocation().getByteOffset();
+            SchemaAndValue result = read(envelopedReader, json, plan);
             requireEnvelope(json.nextToken() == JsonToken.END_OBJECT);
+            if (payloadAt > 0 && bytes[0] == '{') { // UTF-8 without a byte order mark.
+                readPrefixes.add(bytes, (int) payloadAt, plan);
+            }
             return result;
         }
         requireEnvelope(PAYLOAD.equals(first));
         json.nextToken();
         json.skipChildren();
         requireEnvelope(SCHEMA.equals(json.nextFieldName()));
-        Schema schema = readSchema(json);
+        ReadPlan plan = readSchema(json);
         requireEnvelope(json.nextToken() == JsonToken.END_OBJECT);
         try (JsonParser again = JSON.createParser(bytes)) {
             again.nextToken();
             again.nextFieldName();
-            return readPayload(again, schema);
+            again.nextToken();
+            return read(envelopedReader, again, plan);
         }
     }
 
-    private @Nullable Schema readSchema(JsonParser json) throws IOException {
+    private @Nullable ReadPlan readSchema(JsonParser json) throws IOException {
         json.nextToken();
-        return schema(JSON.readTree(json));
+        return plan(JSON.readTree(json));
     }
 
-    private SchemaAndValue readPayload(JsonParser json, @Nullable Schema schema) throws IOException {
-        json.nextToken();
-        return new SchemaAndValue(schema, reader.read(json, schema));
+    private static SchemaAndValue read(ValueReader reader, JsonParser json, @Nullable ReadPlan plan)
+            throws IOException {
+        return new SchemaAndValue(plan == null ? null : plan.schema(), reader.read(json, plan));
     }
 
-    private @Nullable Schema schema(JsonNode json) throws IOException {
-        if (json.isNull()) {
+    private @Nullable ReadPlan plan(JsonNode schema) throws IOException {
+        if (schema.isNull()) {
             return null;
         }
-        Schema schema = readSchemas.get(json);
-        if (schema == null) {
-            schema = schemaReader.read(json);
-            readSchemas.put(json, schema);
+        ReadPlan plan = plans.get(schema);
+        if (plan == null) {
+            plan = ReadPlan.of(schemaReader.read(schema));
+            plans.put(schema, plan);
         }
-        return schema;
+        return plan;
     }
 
     /** The message begins as Kafka's, which users search for. */

@@ -39,7 +39,7 @@ final class SchemaReader {
                 value.nextToken();
                 var reader = new ValueReader(
                         new Place("default in " + title, false), new NullDefaults(replaceNullWithDefault, true));
-                schema.defaultValue(reader.read(value, schema));
+                schema.defaultValue(reader.read(value, ReadPlan.of(schema)));
             }
         }
         return schema.build();

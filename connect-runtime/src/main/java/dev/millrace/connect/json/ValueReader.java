@@ -3,10 +3,13 @@ package dev.millrace.connect.json;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.SerializableString;
+import dev.millrace.connect.json.ReadPlan.Member;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ final class ValueReader {
 
     private static final long DAY_MS = 86_400_000;
     private static final Object ABSENT = new Object();
+    private static final int UNKNOWN = -1;
 
     private final Place place;
     private final NullDefaults defaults;
@@ -37,12 +41,12 @@ final class ValueReader {
 
     /** Reads the value that starts at the current token, and leaves the parser at its last token. */
     @Nullable
-    Object read(JsonParser json, @Nullable Schema schema) throws IOException {
+    Object read(JsonParser json, @Nullable ReadPlan plan) throws IOException {
         if (!json.hasCurrentToken()) {
             throw refuse(json, "is empty: write JSON, or null");
         }
         try {
-            return schema == null ? withoutSchema(json) : withSchema(json, schema);
+            return plan == null ? withoutSchema(json) : withSchema(json, plan);
         } catch (ArithmeticException e) {
             throw refuse(json, String.valueOf(e.getMessage()));
         }
@@ -60,25 +64,30 @@ final class ValueReader {
         };
     }
 
-    private @Nullable Object withSchema(JsonParser json, Schema schema) throws IOException {
+    private @Nullable Object withSchema(JsonParser json, ReadPlan plan) throws IOException {
+        Schema schema = plan.schema();
         if (json.hasToken(JsonToken.VALUE_NULL)) {
             if (!allowsNull(schema)) {
                 throw refuse(json, "is null, but is required: make it optional in the schema");
             }
             return defaults.forNull(schema, place, json.getParsingContext());
         }
-        return switch (Objects.requireNonNullElse(schema.name(), "")) {
+        if (schema.name() == null) {
+            return ofType(json, plan);
+        }
+        return switch (schema.name()) {
             case Decimal.LOGICAL_NAME -> decimal(json, schema);
             case Date.LOGICAL_NAME ->
                 Date.toLogical(schema, (int) whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE));
             case Time.LOGICAL_NAME -> Time.toLogical(schema, (int) whole(json, schema, 0, DAY_MS));
             case Timestamp.LOGICAL_NAME ->
                 Timestamp.toLogical(schema, whole(json, schema, Long.MIN_VALUE, Long.MAX_VALUE));
-            default -> ofType(json, schema);
+            default -> ofType(json, plan);
         };
     }
 
-    private Object ofType(JsonParser json, Schema schema) throws IOException {
+    private Object ofType(JsonParser json, ReadPlan plan) throws IOException {
+        Schema schema = plan.schema();
         return switch (schema.type()) {
             case BOOLEAN ->
                 require(json, schema, json.currentToken().isBoolean()).getBooleanValue();
@@ -91,12 +100,12 @@ final class ValueReader {
             case FLOAT64 -> json.currentToken().isNumeric() ? Numbers.float64(json.getText()) : notFinite(json, schema);
             case STRING -> require(json, schema, JsonToken.VALUE_STRING).getText();
             case BYTES -> bytes(json, schema);
-            case ARRAY -> array(require(json, schema, JsonToken.START_ARRAY), schema.valueSchema());
+            case ARRAY -> array(require(json, schema, JsonToken.START_ARRAY), plan.values());
             case MAP ->
                 schema.keySchema().type() == Schema.Type.STRING
-                        ? object(require(json, schema, JsonToken.START_OBJECT), schema.valueSchema())
-                        : pairs(require(json, schema, JsonToken.START_ARRAY), schema);
-            case STRUCT -> struct(require(json, schema, JsonToken.START_OBJECT), schema);
+                        ? object(require(json, schema, JsonToken.START_OBJECT), plan.values())
+                        : pairs(require(json, schema, JsonToken.START_ARRAY), plan);
+            case STRUCT -> struct(require(json, schema, JsonToken.START_OBJECT), plan);
         };
     }
 
@@ -141,13 +150,25 @@ final class ValueReader {
     private byte[] bytes(JsonParser json, Schema schema) throws IOException {
         String text = require(json, schema, JsonToken.VALUE_STRING).getText();
         try {
-            return Base64Variants.getDefaultVariant().decode(text.trim());
+            return isPlainBase64(text)
+                    ? Base64.getDecoder().decode(text)
+                    : Base64Variants.getDefaultVariant().decode(text.trim());
         } catch (IllegalArgumentException e) { // Its message quotes the record.
             throw refuse(json, "is not Base64, but its type is " + name(schema) + ": correct the record or its schema");
         }
     }
 
-    private List<@Nullable Object> array(JsonParser json, @Nullable Schema items) throws IOException {
+    /** Java's decoder is faster than Jackson's. It takes no white space, and no padding but at the end. */
+    private static boolean isPlainBase64(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || (text.charAt(i) == '=' && i < text.length() - 2)) {
+                return false;
+            }
+        }
+        return text.length() % 4 == 0;
+    }
+
+    private List<@Nullable Object> array(JsonParser json, @Nullable ReadPlan items) throws IOException {
         List<@Nullable Object> list = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             list.add(read(json, items));
@@ -155,7 +176,7 @@ final class ValueReader {
         return list;
     }
 
-    private Map<@Nullable Object, @Nullable Object> object(JsonParser json, @Nullable Schema values)
+    private Map<@Nullable Object, @Nullable Object> object(JsonParser json, @Nullable ReadPlan values)
             throws IOException {
         Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
@@ -165,13 +186,13 @@ final class ValueReader {
         return map;
     }
 
-    private Map<@Nullable Object, @Nullable Object> pairs(JsonParser json, Schema schema) throws IOException {
+    private Map<@Nullable Object, @Nullable Object> pairs(JsonParser json, ReadPlan plan) throws IOException {
         Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             requirePair(json, json.isExpectedStartArrayToken() && json.nextToken() != JsonToken.END_ARRAY);
-            Object key = read(json, schema.keySchema());
+            Object key = read(json, plan.keys());
             requirePair(json, json.nextToken() != JsonToken.END_ARRAY);
-            put(json, map, key, read(json, schema.valueSchema()));
+            put(json, map, key, read(json, plan.values()));
             requirePair(json, json.nextToken() == JsonToken.END_ARRAY);
         }
         return map;
@@ -201,32 +222,53 @@ final class ValueReader {
         }
     }
 
-    private Struct struct(JsonParser json, Schema schema) throws IOException {
-        List<Field> fields = schema.fields();
-        @Nullable Object[] values = new Object[fields.size()];
+    private Struct struct(JsonParser json, ReadPlan plan) throws IOException {
+        List<Member> members = plan.members();
+        @Nullable Object[] values = new Object[members.size()];
         Arrays.fill(values, ABSENT);
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            Field field = schema.field(name);
+        int index = nextField(json, plan, 0);
+        while (!json.hasToken(JsonToken.END_OBJECT)) {
             JsonToken token = json.nextToken();
-            if (field != null) {
-                Object value = read(json, field.schema());
-                if (values[field.index()] != ABSENT) {
-                    requireSame(json, values[field.index()], value);
+            if (index != UNKNOWN) {
+                Object value = read(json, members.get(index).plan());
+                if (values[index] != ABSENT) {
+                    requireSame(json, values[index], value);
                 }
-                values[field.index()] = value;
+                values[index] = value;
             } else if (token != JsonToken.VALUE_NULL) {
                 throw refuse(json, "is not in the schema: add it there, or remove it from the record");
             }
+            index = nextField(json, plan, index + 1);
         }
-        var struct = new Struct(schema.schema());
-        for (Field field : fields) {
-            Object value = values[field.index()];
-            if (value == ABSENT && !allowsNull(field.schema())) {
-                throw refuse(json, "lacks the required field " + field.name() + ": make it optional in the schema");
+        var struct = new Struct(plan.schema().schema());
+        for (int i = 0; i < values.length; i++) {
+            Object value =
+                    values[i] == ABSENT ? absent(json, plan.schema().fields().get(i)) : values[i];
+            if (value != null) {
+                struct.put(members.get(i).unnamed(), value);
             }
-            struct.put(field, value == ABSENT ? defaults.forAbsent(field.schema()) : value);
         }
         return struct;
+    }
+
+    /** Moves to the next name, or to the end of the struct, and returns the field's index. Most come in the schema's order. */
+    private static int nextField(JsonParser json, ReadPlan plan, int expected) throws IOException {
+        SerializableString name =
+                expected < plan.members().size() ? plan.members().get(expected).name() : null;
+        if (name == null) {
+            json.nextToken();
+        } else if (json.nextFieldName(name)) {
+            return expected;
+        }
+        Field field = json.hasToken(JsonToken.FIELD_NAME) ? plan.schema().field(json.currentName()) : null;
+        return field == null ? UNKNOWN : field.index();
+    }
+
+    private @Nullable Object absent(JsonParser json, Field field) {
+        if (!allowsNull(field.schema())) {
+            throw refuse(json, "lacks the required field " + field.name() + ": make it optional in the schema");
+        }
+        return defaults.forAbsent(field.schema());
     }
 
     private JsonParser require(JsonParser json, Schema schema, JsonToken token) {

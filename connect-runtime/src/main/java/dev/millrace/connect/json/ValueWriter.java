@@ -187,7 +187,9 @@ final class ValueWriter {
         json.writeStartObject();
         for (Field field : schema.fields()) {
             json.writeFieldName(field.name());
-            write(json, field.schema(), struct.getWithoutDefault(field.name()));
+            // Only the slower lookup by name tells a null from the default.
+            boolean hasDefault = field.schema().defaultValue() != null;
+            write(json, field.schema(), hasDefault ? struct.getWithoutDefault(field.name()) : struct.get(field));
         }
         json.writeEndObject();
     }
