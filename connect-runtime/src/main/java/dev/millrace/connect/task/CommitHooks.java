@@ -18,18 +18,20 @@ public final class CommitHooks {
 
     CommitHooks(SourceTask task) {
         this.task = task;
-        this.wantsRecords = overridesCommitRecord(task);
+        this.wantsRecords = overrides(task, "commitRecord", SourceRecord.class, RecordMetadata.class);
     }
 
-    private static boolean overridesCommitRecord(SourceTask task) {
+    private static boolean overrides(SourceTask task, String method, Class<?>... parameters) {
         try {
-            return task.getClass()
-                            .getMethod("commitRecord", SourceRecord.class, RecordMetadata.class)
-                            .getDeclaringClass()
-                    != SourceTask.class;
+            return task.getClass().getMethod(method, parameters).getDeclaringClass() != SourceTask.class;
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Returns whether the task has a commit method of its own. */
+    public boolean areUsed() {
+        return wantsRecords || overrides(task, "commit");
     }
 
     /** Returns whether the task needs its records after they are written. */

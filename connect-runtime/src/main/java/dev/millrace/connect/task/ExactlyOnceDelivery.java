@@ -3,7 +3,6 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.task.TransactionRequests.Request;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes records and their offsets in the same transactions (KIP-618). The transactional id belongs to the task, so a later
- * instance of the task fences this one. Task's thread only.
+ * instance of the task fences this one. One thread at a time.
  */
 public final class ExactlyOnceDelivery implements SourceDelivery {
 
@@ -35,6 +34,12 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** Connectors do timed work in their commit method, such as MirrorMaker's offset syncs, also without records. */
     private static final long IDLE_HOOK_INTERVAL_MS = 5_000;
 
+    /** Bounds the heap that the polls of one transaction take in the producer while the broker is slow. */
+    static final long UNFLUSHED_BYTES_MAX = 2 << 20;
+
+    /** The producer's objects for a record under way. */
+    private static final int RECORD_OVERHEAD_BYTES = 128;
+
     private final SourceTaskSettings settings;
     private final Producer<byte[], byte[]> producer;
     private final OffsetTopic offsetTopic;
@@ -42,14 +47,13 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private final TransactionRequests requests;
     private final Duration closeTimeout;
 
-    /** Keys and values may be null, as the connector returned them. */
-    private final Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> offsets = new LinkedHashMap<>();
-
+    private final PendingOffsets offsets = new PendingOffsets();
     private final List<Sent> sent = new ArrayList<>();
     private final TransactionRecords records = new TransactionRecords();
     private boolean open;
     private int lettersSent;
     private long uncommitted;
+    private long unflushedBytes;
     private long lastCommitMs;
     private long nextIdleHookMs;
 
@@ -105,6 +109,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     }
 
     private Future<RecordMetadata> produce(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {
+        unflushedBytes += TransactionRecords.bytes(record) + RECORD_OVERHEAD_BYTES;
         try {
             return producer.send(record, callback);
         } catch (KafkaException e) {
@@ -166,6 +171,19 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         }
     }
 
+    /** Ends a batch and leaves the transaction open for the next one. */
+    void hold() {
+        offsets.detach();
+        if (unflushedBytes >= UNFLUSHED_BYTES_MAX) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        producer.flush();
+        unflushedBytes = 0;
+    }
+
     @Override
     public void idle(long nowMs) {
         if (!open && offsets.isEmpty() && nowMs >= nextIdleHookMs) {
@@ -211,9 +229,8 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         offsets.forEach((partition, offset) -> produce(offsetTopic.record(partition, offset), null));
         try {
             // The client looks for records to be sent before it looks for the end: under transaction.version 2 an end
-            // that
-            // comes between overtakes them, and they would be of the next transaction.
-            producer.flush();
+            // that comes between overtakes them, and they would be of the next transaction.
+            flush();
             producer.commitTransaction();
         } catch (ProducerFencedException | InvalidProducerEpochException e) {
             throw new ConnectException(

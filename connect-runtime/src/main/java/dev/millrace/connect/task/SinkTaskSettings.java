@@ -18,9 +18,10 @@ public record SinkTaskSettings(
         TaskCounters counters,
         boolean reportsErrants,
         long commitIntervalMs,
-        SinkRecovery recovery) {
+        SinkRecovery recovery,
+        PutSize putSize) {
 
-    /** Creates the settings of a task that fails when a write fails. */
+    /** Creates the settings of a task that fails when a write fails, and gets one poll in each put. */
     public SinkTaskSettings(
             TaskId id,
             SinkTask task,
@@ -29,6 +30,15 @@ public record SinkTaskSettings(
             TaskCounters counters,
             boolean reportsErrants,
             long commitIntervalMs) {
-        this(id, task, config, errors, counters, reportsErrants, commitIntervalMs, SinkRecovery.NONE);
+        this(
+                id,
+                task,
+                config,
+                errors,
+                counters,
+                reportsErrants,
+                commitIntervalMs,
+                SinkRecovery.NONE,
+                PutSize.onePoll());
     }
 }

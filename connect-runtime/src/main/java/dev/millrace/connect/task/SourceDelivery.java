@@ -9,6 +9,9 @@ public interface SourceDelivery {
     /** Prepares for the start of the connector. With exactly-once, fences earlier instances of this task. */
     void prepare();
 
+    /** Marks the start of a batch that is not empty. */
+    default void batchBegan(long pollStartMs, int records) {}
+
     /**
      * Sends a record without waiting for the broker.
      *

@@ -3,7 +3,7 @@ package dev.millrace.connect.task;
 /** The end of an exactly-once source's transactions (KIP-618). */
 public sealed interface TransactionBoundary {
 
-    /** After each batch that {@code poll} returns. */
+    /** After each batch that {@code poll} returns, or after several that {@link GroupedPolls} joins. */
     record Poll() implements TransactionBoundary {}
 
     /** After the first batch that ends this long after the last commit; earlier when there are no more records. */

@@ -39,6 +39,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** Limits how long a request of the connector or the user goes unnoticed. */
     private static final long POLL_MS_MAX = 500;
 
+    /** The longest wait for the next fetch of a backlog, while a batch has room. */
+    private static final long FETCH_WAIT_MS = 10;
+
     /** The wait before a batch is delivered again, if the connector sets none. */
     private static final long REDELIVERY_MS = 1_000;
 
@@ -170,33 +173,63 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private boolean poll(long nowMs) {
         long untilMs = redeliverAtMs == 0 ? nextCommitMs : Math.min(nextCommitMs, redeliverAtMs);
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
-        ConsumerRecords<byte[], byte[]> records;
-        try {
-            records = consumer.poll(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, POLL_MS_MAX))));
-        } catch (WakeupException e) {
-            LOG.trace("Woken: task={}", settings.id());
+        ConsumerRecords<byte[], byte[]> records = consume(Math.max(0, Math.min(timeoutMs, POLL_MS_MAX)));
+        if (records == null) {
             return false;
         }
+        long startMs = clock.nowMs();
+        int count = 0;
+        long bytes = 0;
+        while (records != null) {
+            try {
+                bytes += add(records);
+            } catch (TaskStoppingException e) {
+                offsets.unread(records);
+                batch.records().clear();
+                return false;
+            }
+            count += records.count();
+            boolean more = settings.putSize().hasRoom(count, bytes, clock.nowMs() - startMs) && hasBacklog(records);
+            records = more ? consume(FETCH_WAIT_MS) : null;
+        }
+        if (redeliverAtMs == 0) {
+            deliver(); // Empty batches are delivered too: connectors do timed work in put.
+            long endMs = clock.nowMs();
+            settings.putSize().onPut(redeliverAtMs == 0 ? count : 0, endMs - startMs, endMs);
+        }
+        return count > 0;
+    }
+
+    /** Returns null if the task is woken. */
+    private @Nullable ConsumerRecords<byte[], byte[]> consume(long timeoutMs) {
+        try {
+            return consumer.poll(Duration.ofMillis(timeoutMs));
+        } catch (WakeupException e) {
+            LOG.trace("Woken: task={}", settings.id());
+            return null;
+        }
+    }
+
+    /** Adds records to the batch, and returns their size in bytes. */
+    private long add(ConsumerRecords<byte[], byte[]> records) {
         if (!records.isEmpty()) {
             flushed = null;
             settings.counters().undelivered(batch.records().size() + records.count());
         }
-        try {
-            for (TopicPartition partition : records.partitions()) {
-                List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
-                offsets.read(consumed.get(consumed.size() - 1));
-                batch.add(partition, consumed);
-            }
-        } catch (TaskStoppingException e) {
-            offsets.unread(records);
-            batch.records().clear();
-            return false;
+        long bytes = 0;
+        for (TopicPartition partition : records.partitions()) {
+            List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
+            offsets.read(consumed.get(consumed.size() - 1));
+            bytes += batch.add(partition, consumed);
         }
         settings.counters().in(records.count());
-        if (redeliverAtMs == 0) {
-            deliver(); // Empty batches are delivered too: connectors do timed work in put.
-        }
-        return !records.isEmpty();
+        return bytes;
+    }
+
+    private boolean hasBacklog(ConsumerRecords<byte[], byte[]> lastPoll) {
+        return lastPoll.count() >= PutSize.POLL_RECORDS
+                || lastPoll.partitions().stream()
+                        .anyMatch(partition -> consumer.currentLag(partition).orElse(0) > 0);
     }
 
     private void deliver() {

@@ -75,6 +75,7 @@ public final class WorkerSourceTask implements WorkerTask {
                 updateCounters(!pollFailed);
                 return 0;
             }
+            delivery.batchBegan(nowMs, polled.size());
             settings.counters().idle(false);
             settings.counters().in(polled.size());
             records = polled.iterator();

@@ -10,6 +10,8 @@ import dev.millrace.connect.task.ErrorLog;
 import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
+import dev.millrace.connect.task.GroupedPolls;
+import dev.millrace.connect.task.PutSize;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.SourceDelivery;
@@ -46,6 +48,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
@@ -57,6 +60,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
  * Builds tasks from their configs: plugins, clients, error policy, delivery. Runs on the task's own thread, with the class
@@ -77,6 +81,7 @@ final class TaskFactory implements TaskThread.Parts {
     private final OffsetCommitter committer;
     private final Metrics metrics;
     private final InstantSource clock;
+    private final PutMemory putMemory = new PutMemory(Runtime.getRuntime().maxMemory());
 
     TaskFactory(
             WorkerConfig config,
@@ -170,14 +175,25 @@ final class TaskFactory implements TaskThread.Parts {
                             .sourceQueue(producer, producerSettings, topics));
         }
         Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
-        SourceDelivery delivery = exactlyOnce
-                ? new ExactlyOnceDelivery(
-                        settings, producer, offsets, boundary(connectorConfig), requests, closeTimeout)
-                : new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
+        SourceDelivery delivery;
+        OffsetStorageReader reader = offsets;
+        if (exactlyOnce) {
+            TransactionBoundary boundary = boundary(connectorConfig);
+            var transactions = new ExactlyOnceDelivery(settings, producer, offsets, boundary, requests, closeTimeout);
+            delivery = transactions;
+            if (boundary instanceof TransactionBoundary.Poll
+                    && !settings.hooks().areUsed()) {
+                var grouped = new GroupedPolls(transactions, thread, new TaskAlarm(owner.task()));
+                delivery = grouped;
+                reader = grouped.committingBefore(offsets);
+            }
+        } else {
+            delivery = new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
+        }
         thread.onAbandon(delivery::abandon);
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
         SourceContext context =
-                new SourceContext(taskConfig, offsets, asked ? requests : null, pluginMetrics(owner.task(), held));
+                new SourceContext(taskConfig, reader, asked ? requests : null, pluginMetrics(owner.task(), held));
         thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
         thread.counters().declareTopics(declaredTopics(context.pluginMetrics()));
         WorkerSourceTask workerTask = new WorkerSourceTask(
@@ -264,7 +280,8 @@ final class TaskFactory implements TaskThread.Parts {
                 thread.counters(),
                 !reporters.isEmpty(),
                 config.offsetFlushIntervalMs(),
-                recovery);
+                recovery,
+                putSize(owner, held));
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),
@@ -287,6 +304,17 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
+    }
+
+    /** A user who sets the size or the time of polls has chosen the size of puts. */
+    private PutSize putSize(Clients.Owner owner, List<AutoCloseable> held) {
+        Map<String, Object> consumer = clients.sinkConsumerSettings(owner);
+        if (consumer.containsKey(ConsumerConfig.MAX_POLL_RECORDS_CONFIG)
+                || consumer.containsKey(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG)) {
+            return PutSize.onePoll();
+        }
+        held.add(putMemory.addTask());
+        return new PutSize(putMemory::bytesPerTask);
     }
 
     private TopicsInUse topicsInUse(TaskId task) {

@@ -1,0 +1,194 @@
+package dev.millrace.connect.task;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the polls of a source with a backlog share a transaction. Each poll stays atomic. A poll that is empty or had to wait
+ * ends the transaction, so a trickle is committed poll by poll. An alarm ends it if a poll blocks.
+ *
+ * <p>Only for tasks without commit methods: others may wait for those calls, or take them as a word on all that they have
+ * polled. Task's thread only, except {@link #abandon} and the reader of offsets.
+ */
+public final class GroupedPolls implements SourceDelivery {
+
+    /** A slower poll has waited for its records. */
+    static final int RECORDS_PER_MS_MIN = 20;
+
+    /** The records in quick polls that show a backlog. */
+    static final int BACKLOG_RECORDS_MIN = 1_000;
+
+    /** A transaction of this age takes no further poll. */
+    static final long TRANSACTION_MS_MAX = 200;
+
+    /** A poll that is under way at two alarms in a row counts as blocked. */
+    static final long ALARM_MS = 20;
+
+    private final ExactlyOnceDelivery delivery;
+    private final TaskClock clock;
+    private final Alarm alarm;
+
+    private long quickRecords;
+    private boolean hasBacklog;
+    private long transactionStartMs;
+    private long batches;
+    private boolean alarmSet;
+
+    /** Whether the transaction is open between two batches. Only then may another thread use the delivery. */
+    private boolean held;
+
+    private volatile @Nullable RuntimeException failure;
+
+    /** Wraps a delivery whose boundary is {@link TransactionBoundary.Poll}. */
+    public GroupedPolls(ExactlyOnceDelivery delivery, TaskClock clock, Alarm alarm) {
+        this.delivery = delivery;
+        this.clock = clock;
+        this.alarm = alarm;
+    }
+
+    @Override
+    public void prepare() {
+        delivery.prepare();
+    }
+
+    @Override
+    public synchronized void batchBegan(long pollStartMs, int records) {
+        throwIfFailed();
+        long nowMs = clock.nowMs();
+        if (!held) {
+            transactionStartMs = nowMs;
+        }
+        held = false;
+        batches++;
+        boolean quick = (nowMs - pollStartMs) * RECORDS_PER_MS_MIN <= records;
+        hasBacklog = quick && quickRecords >= BACKLOG_RECORDS_MIN;
+        quickRecords = quick ? quickRecords + records : 0;
+    }
+
+    @Override
+    public void send(SourceRecord original, ProducerRecord<byte[], byte[]> record) {
+        delivery.send(original, record);
+    }
+
+    @Override
+    public void sendDeadLetter(SourceRecord original, ProducerRecord<byte[], byte[]> letter) {
+        delivery.sendDeadLetter(original, letter);
+    }
+
+    @Override
+    public void drop(SourceRecord original) {
+        delivery.drop(original);
+    }
+
+    @Override
+    public synchronized void batchEnded(long nowMs) {
+        throwIfFailed();
+        long ageMs = clock.nowMs() - transactionStartMs;
+        boolean hold = hasBacklog && ageMs >= 0 && ageMs < TRANSACTION_MS_MAX;
+        hasBacklog = false;
+        held = false;
+        if (hold) {
+            delivery.hold();
+            held = true;
+            maybeSetAlarm();
+        } else {
+            delivery.batchEnded(nowMs);
+        }
+    }
+
+    private void maybeSetAlarm() {
+        if (!alarmSet) {
+            alarmSet = true;
+            long batchesBefore = batches;
+            alarm.after(ALARM_MS, () -> onAlarm(batchesBefore));
+        }
+    }
+
+    private synchronized void onAlarm(long batchesBefore) {
+        alarmSet = false;
+        if (batches == batchesBefore) {
+            commitHeld();
+        } else if (held) {
+            maybeSetAlarm();
+        }
+    }
+
+    /** Returns the reader for the connector. Some look up their offset in each poll, and would return records again. */
+    public OffsetStorageReader committingBefore(OffsetStorageReader reader) {
+        return new OffsetStorageReader() {
+            @Override
+            public <T> @Nullable Map<String, Object> offset(Map<String, T> partition) {
+                return offsets(List.of(partition)).get(partition);
+            }
+
+            @Override
+            public <T> Map<Map<String, T>, Map<String, Object>> offsets(Collection<Map<String, T>> partitions) {
+                commitHeld();
+                throwIfFailed();
+                return reader.offsets(partitions);
+            }
+        };
+    }
+
+    /** Commits the earlier polls, unless a batch is being sent. {@link #throwIfFailed} reports an error. Any thread. */
+    private synchronized void commitHeld() {
+        if (held) {
+            held = false;
+            try {
+                delivery.batchEnded(clock.nowMs());
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+    }
+
+    @Override
+    public synchronized void idle(long nowMs) {
+        endBacklog();
+        delivery.idle(nowMs);
+    }
+
+    @Override
+    public synchronized void pause(long nowMs) {
+        endBacklog();
+        delivery.pause(nowMs);
+    }
+
+    private void endBacklog() {
+        quickRecords = 0;
+        commitHeld();
+        throwIfFailed();
+    }
+
+    @Override
+    public synchronized long uncommitted() {
+        return delivery.uncommitted();
+    }
+
+    @Override
+    public void throwIfFailed() {
+        RuntimeException failed = failure;
+        if (failed != null) {
+            throw failed;
+        }
+    }
+
+    @Override
+    public void abandon() {
+        delivery.abandon();
+    }
+
+    @Override
+    public synchronized void close(boolean failed) {
+        commitHeld(); // The polls before one that has failed are whole.
+        delivery.close(failed || failure != null);
+        if (!failed) {
+            throwIfFailed();
+        }
+    }
+}
