@@ -59,7 +59,10 @@ class SinkBenchmark {
                 for (int round = 0; round < ROUNDS; round++) {
                     List<List<SinkRecord>> batches = batches(round);
                     loops.add(perSecond(() -> batches.forEach(batch -> insert(handle, batch))));
-                    sinks.add(perSecond(() -> batches.forEach(task::put)));
+                    sinks.add(perSecond(() -> {
+                        batches.forEach(task::put);
+                        task.put(List.of());
+                    }));
                 }
             }
             double sinkRate = median(sinks);

@@ -13,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sink shares the one connection of a transaction pool with another program. */
 @Tag("long")
@@ -36,11 +39,7 @@ class PgBouncerTest {
             int port = FreePorts.next();
             Process pooler = start(folder, URI.create(sink.url.substring("jdbc:".length())), port);
             try {
-                String url = "jdbc:postgresql://127.0.0.1:" + port + "/shop?user=postgres&prepareThreshold=0";
-                await().atMost(Duration.ofMinutes(1))
-                        .ignoreException(ConnectionException.class)
-                        .untilAsserted(() -> Jdbi.open(url).close());
-
+                String url = awaitUrl(port);
                 sink.start(Worker.strict(), "connection.url", url, "db.timezone", "Asia/Tokyo")
                         .put(List.of(record(0, "id", INT32_SCHEMA, 1)));
 
@@ -53,6 +52,48 @@ class PgBouncerTest {
                 pooler.destroyForcibly().onExit().join();
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"insert, COPY", "upsert, unnest"})
+    void bulk_statements_pass_through_it_also_with_a_bad_row(String mode, String statement, @TempDir Path folder)
+            throws IOException {
+        assumeTrue(Files.isExecutable(PROGRAM), "no pgbouncer on this machine");
+        try (TestSink sink = TestSink.on(TestDatabase.POSTGRESQL)) {
+            sink.database.execute(
+                    "CREATE TABLE orders (id INT PRIMARY KEY CHECK (id > 0), sql TEXT DEFAULT current_query())");
+            int port = FreePorts.next();
+            Process pooler = start(folder, URI.create(sink.url.substring("jdbc:".length())), port);
+            try {
+                sink.start(
+                                Worker.tolerant(),
+                                "connection.url",
+                                awaitUrl(port),
+                                "insert.mode",
+                                mode,
+                                "pk.mode",
+                                "record_value")
+                        .put(IntStream.range(0, 400)
+                                .mapToObj(id -> record(id, "id", INT32_SCHEMA, id))
+                                .toList());
+
+                assertThat(sink.texts("SELECT sql FROM orders ORDER BY id"))
+                        .hasSize(399)
+                        .last()
+                        .asString()
+                        .contains(statement);
+            } finally {
+                pooler.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    private static String awaitUrl(int port) {
+        String url = "jdbc:postgresql://127.0.0.1:" + port + "/shop?user=postgres&prepareThreshold=0";
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreException(ConnectionException.class)
+                .untilAsserted(() -> Jdbi.open(url).close());
+        return url;
     }
 
     private static Process start(Path folder, URI server, int port) throws IOException {

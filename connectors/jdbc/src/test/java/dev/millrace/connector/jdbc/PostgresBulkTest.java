@@ -2,10 +2,15 @@ package dev.millrace.connector.jdbc;
 
 import static dev.millrace.connector.jdbc.SinkSuite.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
@@ -13,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -22,13 +28,17 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** Bulk statements leave a table as plain statements do. A column's default tells which statement has written a row. */
 @Tag("long")
@@ -300,6 +310,90 @@ class PostgresBulkTest {
                 .isEqualTo(LongStream.range(100, ROWS)
                         .mapToObj(id -> id + " " + (id < 250 ? 2 * ROWS + 2 * (id - 100) + 1 : id) + " unnest")
                         .toList());
+    }
+
+    /** The session is ended while its commit waits for a deferred key. */
+    @Test
+    void a_kill_between_copy_and_commit_leaves_neither_rows_nor_offsets() throws Exception {
+        execute(ORDERS.replace("PRIMARY KEY", "PRIMARY KEY DEFERRABLE INITIALLY DEFERRED"));
+        JdbcSinkTask task = start(worker, "insert", "connection.url", sink.url + "&options=-c%20lock_timeout=60000");
+        try (Handle other = Jdbi.open(sink.url)) {
+            other.begin().execute("INSERT INTO orders (id) VALUES (7)");
+            CompletableFuture<Void> put = CompletableFuture.runAsync(() -> task.put(orders(0)));
+            await().atMost(Duration.ofMinutes(1)).until(() -> !sink.rows("SELECT pg_terminate_backend(pid)"
+                            + " FROM pg_stat_activity WHERE query = 'COMMIT' AND wait_event_type = 'Lock'")
+                    .isEmpty());
+            assertThatThrownBy(put::get).hasCauseInstanceOf(RetriableException.class);
+            other.rollback();
+        }
+        assertThat(sink.rows("SELECT id FROM orders UNION SELECT next_offset FROM millrace_sink_offsets"))
+                .isEmpty();
+
+        task.put(orders(0));
+        task.flush(Map.of());
+        assertThat(statements("orders")).containsExactly("COPY " + ROWS);
+    }
+
+    @Test
+    void a_worker_that_is_lost_in_a_copy_does_not_block_its_successor() throws SQLException {
+        execute(ORDERS);
+        JdbcSinkTask successor = start(
+                worker,
+                "insert",
+                "connection.url",
+                TestDatabase.POSTGRESQL.impatient(sink.url),
+                "exactly.once.idle.timeout.ms",
+                "500",
+                "max.retries",
+                "1000");
+        Connection lost = DriverManager.getConnection(sink.url);
+        try {
+            lost.setAutoCommit(false);
+            lost.createStatement().execute("INSERT INTO millrace_sink_offsets VALUES ('warehouse', 'orders', 0, 1)");
+            lost.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY orders FROM STDIN");
+
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreException(RetriableException.class)
+                    .untilAsserted(() -> successor.put(orders(0)));
+        } finally {
+            lost.abort(Runnable::run);
+        }
+        successor.flush(Map.of());
+        assertThat(statements("orders")).containsExactly("COPY " + ROWS);
+    }
+
+    /** The notices are more than the sockets' buffers hold. */
+    @Test
+    void notices_do_not_block_a_copy() {
+        execute("CREATE FUNCTION loud(item text) RETURNS boolean LANGUAGE plpgsql AS"
+                + " 'BEGIN RAISE NOTICE ''%'', item; RETURN true; END';"
+                + ORDERS.replace("item text", "item text CHECK (loud(item))"));
+        String item = "x".repeat(100_000);
+        start(worker, "insert").put(records(0, ROWS, offset -> order(offset, offset, item, 1)));
+        assertThat(statements("orders")).containsExactly("COPY " + ROWS);
+    }
+
+    @Test
+    void a_database_in_another_encoding_refuses_just_the_row_that_it_cannot_hold() {
+        sink.database.execute("DROP DATABASE IF EXISTS latin WITH (FORCE)");
+        sink.database.execute("CREATE DATABASE latin ENCODING LATIN1 TEMPLATE template0");
+        String url = sink.url.replaceFirst("/test\\d+", "/latin");
+        String item = "ß".repeat(999);
+        try (Handle latin = Jdbi.open(url)) {
+            latin.execute(ORDERS);
+            start(worker, "insert", "connection.url", url)
+                    .put(records(0, ROWS, offset -> order(offset, offset, offset == 0 ? "€" : item, 1)));
+
+            assertThat(worker.setAside).extracting(SinkRecord::kafkaOffset).containsExactly(0L);
+            assertThat(latin.select("SELECT DISTINCT sent_by FROM orders WHERE item = ?", item)
+                            .mapTo(String.class)
+                            .list())
+                    .contains("COPY");
+            assertThat(latin.select("SELECT count(*) FROM orders WHERE item = ?", item)
+                            .mapTo(int.class)
+                            .one())
+                    .isEqualTo(ROWS - 1);
+        }
     }
 
     @Test

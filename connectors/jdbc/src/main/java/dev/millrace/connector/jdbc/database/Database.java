@@ -23,6 +23,13 @@ import org.slf4j.LoggerFactory;
 /** The database of one task: all work uses one connection on one thread. Task's thread only. */
 public final class Database implements AutoCloseable {
 
+    /** A transaction that was started. */
+    public interface Running {
+
+        /** Waits for its end, and throws its failure. */
+        void await();
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     /** Keeps the tasks of this worker from writing while one defines a table, where the database does not. */
@@ -97,13 +104,15 @@ public final class Database implements AutoCloseable {
     }
 
     public <T> T call(HandleCallback<T, SQLException> work) {
-        return thread.call(() -> {
-            try {
-                return jdbi.withHandle(work);
-            } catch (SQLException e) {
-                throw new ConnectionException(e);
-            }
-        });
+        return thread.call(() -> withHandle(work));
+    }
+
+    private <T> T withHandle(HandleCallback<T, SQLException> work) {
+        try {
+            return jdbi.withHandle(work);
+        } catch (SQLException e) {
+            throw new ConnectionException(e);
+        }
     }
 
     public void run(HandleConsumer<SQLException> work) {
@@ -115,7 +124,12 @@ public final class Database implements AutoCloseable {
 
     /** Runs work in a transaction: commits when it returns, and rolls back when it throws. */
     public void transaction(HandleConsumer<SQLException> work) {
-        locked(DEFINITIONS.readLock(), () -> call(handle -> inTransaction(handle, work.asCallback())));
+        startTransaction(work).await();
+    }
+
+    /** Starts a {@link #transaction} and returns at once. All later work waits for its end. */
+    public Running startTransaction(HandleConsumer<SQLException> work) {
+        return start(DEFINITIONS.readLock(), work);
     }
 
     /** Runs work in a transaction whose waits are limited, within a {@link #call}. */
@@ -130,20 +144,23 @@ public final class Database implements AutoCloseable {
 
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
-        locked(DEFINITIONS.writeLock(), () -> call(handle -> inTransaction(handle, open -> open.execute(sql))));
+        start(DEFINITIONS.writeLock(), handle -> handle.execute(sql)).await();
     }
 
-    private void locked(Lock lock, Runnable work) {
-        if (!config.dialect().losesRowsOfAlteredTables()) {
-            work.run();
-            return;
-        }
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
+    private Running start(Lock lock, HandleConsumer<SQLException> work) {
+        boolean locks = config.dialect().losesRowsOfAlteredTables();
+        return thread.start(() -> {
+            if (locks) {
+                lock.lock();
+            }
+            try {
+                return withHandle(handle -> inTransaction(handle, work.asCallback()));
+            } finally {
+                if (locks) {
+                    lock.unlock();
+                }
+            }
+        })::get;
     }
 
     /** Returns whether a retry may help. */

@@ -24,9 +24,17 @@ final class DatabaseThread implements AutoCloseable {
         });
     }
 
-    /** Runs work and returns its result. An interrupt of the caller is kept for later. */
     <T> T call(Supplier<T> work) {
+        return start(work).get();
+    }
+
+    /** Starts work after all earlier work. The supplier waits for the result, and keeps an interrupt for later. */
+    <T> Supplier<T> start(Supplier<T> work) {
         Future<T> result = executor.submit(work::get);
+        return () -> await(result);
+    }
+
+    private static <T> T await(Future<T> result) {
         boolean interrupted = false;
         try {
             while (true) {

@@ -134,6 +134,11 @@ public final class JdbcSinkConfig {
         return settings.getInt(Settings.BATCH_SIZE);
     }
 
+    /** Returns the most rows that are gathered for a transaction. */
+    int gatheredRowsMax() {
+        return settings.originals().containsKey(Settings.BATCH_SIZE) ? batchSize() : WriteBehind.ROWS_MAX;
+    }
+
     int maxRetries() {
         return settings.getInt(Settings.MAX_RETRIES);
     }

@@ -28,12 +28,13 @@ final class Partitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
 
-    /** The change of the offsets by one transaction. */
+    /** The change of the offsets by one transaction, which may run beside the task's thread. */
     final class Move {
         private final List<SinkRecord> beforeMark = new ArrayList<>();
         private final List<SinkRecord> afterMark = new ArrayList<>();
         private final List<SinkRecord> ending = new ArrayList<>();
         private final List<SinkRecord> beginning = new ArrayList<>();
+        private final Map<TopicPartition, @Nullable Mark> from = new HashMap<>();
         private final Map<TopicPartition, Mark> marks;
 
         private Move(List<SinkRecord> done, List<SinkRecord> later) {
@@ -42,11 +43,12 @@ final class Partitions {
             beforeMark.addAll(ending);
             afterMark.addAll(beginning);
             marks = Progress.after(afterMark);
+            marks.keySet().forEach(partition -> from.put(partition, progress.mark(partition)));
         }
 
         void store(Handle handle) throws SQLException {
             if (offsets != null) {
-                marks.forEach((partition, to) -> offsets.move(handle, partition, progress.mark(partition), to));
+                marks.forEach((partition, to) -> offsets.move(handle, partition, from.get(partition), to));
                 offsets.beginWait(handle, beginning);
                 endWait(handle, ending);
             }
@@ -93,6 +95,11 @@ final class Partitions {
 
     List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
         return progress.fresh(records, full);
+    }
+
+    /** Returns whether records go on from stored offsets and from all earlier records, and nothing waits. */
+    boolean continues(List<SinkRecord> records) {
+        return offsets != null && waiting.isEmpty() && progress.continues(records);
     }
 
     /** Prepares to move the marks past records that are done, and past some that wait from here on. */

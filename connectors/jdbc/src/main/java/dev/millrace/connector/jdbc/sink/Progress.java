@@ -61,6 +61,15 @@ final class Progress {
         boolean begun;
         boolean verified;
 
+        boolean continuesAt(long offset) {
+            return reading == Reading.NORMAL
+                    && resumeAt == NONE
+                    && verified
+                    && unread.isEmpty()
+                    && mark != null
+                    && offset >= Math.max(mark.next(), accepted);
+        }
+
         long readFrom() {
             if (mark == null) {
                 return Math.max(0, start);
@@ -206,6 +215,26 @@ final class Progress {
             }
         }
         return fresh;
+    }
+
+    /**
+     * Accepts records that need none of the care of {@link #fresh}: their partitions have marks and are simply read on. After
+     * false, they must pass through {@link #fresh}.
+     */
+    boolean continues(List<SinkRecord> records) {
+        TopicPartition partition = null;
+        Position position = null;
+        for (SinkRecord record : records) {
+            if (partition == null || position == null || !isIn(partition, record)) {
+                partition = partition(record);
+                position = position(partition);
+            }
+            if (!position.continuesAt(record.originalKafkaOffset())) {
+                return false;
+            }
+            position.accepted = record.originalKafkaOffset() + 1;
+        }
+        return true;
     }
 
     /**

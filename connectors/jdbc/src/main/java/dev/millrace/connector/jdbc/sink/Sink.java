@@ -28,9 +28,9 @@ public final class Sink implements AutoCloseable {
      * The parts of the machine that a task depends on.
      *
      * @param clockMs a time that never goes back
-     * @param waitingBytesMax the memory for the waiting rows of a connector
+     * @param heldBytesMax the memory for the waiting rows of a connector, and that for the gathered rows of all connectors
      */
-    public record Host(LongSupplier clockMs, long waitingBytesMax) {
+    public record Host(LongSupplier clockMs, long heldBytesMax) {
 
         public static final Host JVM = new Host(
                 () -> System.nanoTime() / 1_000_000, Runtime.getRuntime().maxMemory() / 8);
@@ -46,6 +46,9 @@ public final class Sink implements AutoCloseable {
 
     private static final long WAITING_INTERVAL_MS = 100;
 
+    /** A pause of this length ends the load. */
+    private static final long LOAD_PAUSE_MS = 10;
+
     private final JdbcSinkConfig config;
     private final SinkTaskContext context;
     private final LongSupplier clockMs;
@@ -54,6 +57,7 @@ public final class Sink implements AutoCloseable {
     private final WaitingRows waiting;
     private final Partitions partitions;
     private final SinkWriter writer;
+    private final WriteBehind behind;
     private int failures;
     private long checkedMs;
 
@@ -72,10 +76,11 @@ public final class Sink implements AutoCloseable {
                 config.identity(),
                 new ForeignKeys(database, config.dialect()),
                 config.patience(),
-                host.waitingBytesMax(),
+                host.heldBytesMax(),
                 clockMs);
         this.partitions = new Partitions(stored, new Progress(config.connector(), config.isIdempotent()), waiting);
         this.writer = new SinkWriter(database, config, partitions, waiting, badRecords);
+        this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
         this.checkedMs = clockMs.getAsLong();
     }
 
@@ -108,25 +113,35 @@ public final class Sink implements AutoCloseable {
     }
 
     public void open(Collection<TopicPartition> assigned) {
+        behind.release(assigned);
         endIdleTransactions();
         database.attempt(FAILED, () -> partitions.open(assigned).forEach(context::offset));
     }
 
     public void close(Collection<TopicPartition> revoked) {
+        behind.release(revoked);
         revoked.forEach(partitions::close);
     }
 
     /**
-     * Writes a batch, and does the work that is due.
+     * Writes a batch, and does the work that is due. Under load, a later call finishes the batch and reports its failure.
      *
      * @throws RetriableException when a retry may help
      */
     public void put(Collection<SinkRecord> records) {
         long startMs = clockMs.getAsLong();
+        boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
+        List<SinkRecord> batch = List.copyOf(records);
+        if (!checks && behind.offer(batch)) {
+            waiting.noteActivity();
+            context.timeout(LOAD_PAUSE_MS);
+            return;
+        }
         try {
-            write(records);
+            behind.finish(this::write);
+            write(batch);
             writer.retryWaiting();
-            if (startMs - checkedMs >= CHECK_INTERVAL_MS) {
+            if (checks) {
                 check();
             }
             partitions.endBatch().forEach(context::offset);
@@ -141,7 +156,7 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    /** Makes sure at the end of the input that the database still has all commits. */
+    /** Writes all records, and makes sure at the end of the input that the database still has all commits. */
     public void flush() {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
         put(List.of());
@@ -149,11 +164,12 @@ public final class Sink implements AutoCloseable {
 
     /** Returns the offsets that the worker may commit. */
     public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
-        return partitions.written(delivered);
+        return partitions.written(behind.written(delivered));
     }
 
     @Override
     public void close() {
+        behind.close();
         waiting.close();
         database.close();
     }

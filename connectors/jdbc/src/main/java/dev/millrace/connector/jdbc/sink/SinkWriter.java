@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -104,6 +105,36 @@ final class SinkWriter implements WaitingWriter {
             left = fresh.subList(written, fresh.size());
         }
         badRecords.endBatch();
+    }
+
+    /** Returns the rows of records; null if one fails, which {@link #write} then handles. */
+    @Nullable
+    List<Row> rowsOf(List<SinkRecord> records) {
+        List<Row> made = new ArrayList<>(records.size());
+        try {
+            for (SinkRecord record : records) {
+                made.add(rows.make(record));
+            }
+            return made;
+        } catch (RowException | ConnectException | JdbiException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Starts the transaction for records and their rows. The supplier waits for it and tells whether it was committed, or throws
+     * for an outage.
+     */
+    BooleanSupplier start(List<SinkRecord> records, List<Row> changes) {
+        Partitions.Move move = partitions.move(records, List.of());
+        BooleanSupplier transaction = transactions.start(move::store, changes);
+        return () -> {
+            boolean committed = transaction.getAsBoolean();
+            if (committed) {
+                move.committed();
+            }
+            return committed;
+        };
     }
 
     /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -55,13 +56,7 @@ final class Transactions {
         Set<TableName> plain = new HashSet<>(plainTables);
         for (int attempt = 1; ; attempt++) {
             try {
-                database.transaction(handle -> {
-                    offsets.useHandle(handle);
-                    if (deferral != null) {
-                        handle.execute(deferral);
-                    }
-                    statements.execute(handle.getConnection(), rows, plain);
-                });
+                start(offsets, rows, deferral, plain).await();
                 plainTables = plain;
                 return null;
             } catch (JdbiException e) {
@@ -84,6 +79,41 @@ final class Transactions {
                 }
             }
         }
+    }
+
+    /**
+     * Starts a single attempt of {@link #write}. The supplier waits for it and tells whether it was committed; it throws only
+     * for an outage, since {@link #write} handles all other failures when it meets them again.
+     */
+    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<Row> rows) {
+        Database.Running running = start(offsets, rows, null, plainTables);
+        return () -> {
+            try {
+                running.await();
+                return true;
+            } catch (SinkOffsets.MovedException e) {
+                return false;
+            } catch (JdbiException e) {
+                statements.takeFailed();
+                SQLException failure = Database.cause(e);
+                if (failure != null && database.isTransient(e) && !dialect.isConflict(failure)) {
+                    throw e;
+                }
+                LOG.debug("transaction refused, runs again in parts: error={}", database.explain(e));
+                return false;
+            }
+        };
+    }
+
+    private Database.Running start(
+            HandleConsumer<SQLException> offsets, List<Row> rows, @Nullable String deferral, Set<TableName> plain) {
+        return database.startTransaction(handle -> {
+            offsets.useHandle(handle);
+            if (deferral != null) {
+                handle.execute(deferral);
+            }
+            statements.execute(handle.getConnection(), rows, plain);
+        });
     }
 
     private boolean isOfRecord(SQLException failure) {

@@ -25,6 +25,29 @@ public record Row(
         DELETE
     }
 
+    private static final int RECORD_BYTES = 1024;
+    private static final int FIELD_BYTES = 128;
+    private static final int CHARACTER_BYTES = 4;
+
+    /** Estimates the memory of the record in its forms: as consumed, as converted, and as this row. */
+    public long heapBytes() {
+        long bytes = RECORD_BYTES;
+        for (Object value : values) {
+            bytes += FIELD_BYTES + CHARACTER_BYTES * length(value);
+        }
+        return bytes;
+    }
+
+    private static long length(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.length();
+        }
+        if (value instanceof byte[] bytes) {
+            return bytes.length;
+        }
+        return value instanceof Object[] array ? (long) array.length * FIELD_BYTES : 0;
+    }
+
     /** Returns the values of some columns; null if there are no columns, or if one is missing or null. */
     public @Nullable Key valuesOf(List<String> columns) {
         List<Object> found = new ArrayList<>(columns.size());

@@ -28,12 +28,6 @@ public final class WaitingRow {
         REFUSED
     }
 
-    /** Estimates of the memory of a record in its forms: as consumed, as converted, and as a row. */
-    private static final int RECORD_BYTES = 1024;
-
-    private static final int FIELD_BYTES = 128;
-    private static final int CHARACTER_BYTES = 4;
-
     final WaitingPartition partition;
     final @Nullable Identity identity;
     final long sinceMs;
@@ -52,7 +46,7 @@ public final class WaitingRow {
         this.row = row;
         this.identity = Identity.of(row);
         this.sinceMs = sinceMs;
-        this.bytes = bytes(row);
+        this.bytes = row.heapBytes();
     }
 
     public SinkRecord record() {
@@ -93,23 +87,5 @@ public final class WaitingRow {
                 ? "rows of table " + blocker.child() + " still refer to this row of table " + table()
                 : "column '" + String.join("', '", blocker.childColumns()) + "' of table " + table()
                         + " has a foreign key to a row that table " + blocker.parent() + " lacks";
-    }
-
-    private static long bytes(Row row) {
-        long bytes = RECORD_BYTES;
-        for (Object value : row.values()) {
-            bytes += FIELD_BYTES + CHARACTER_BYTES * length(value);
-        }
-        return bytes;
-    }
-
-    private static long length(@Nullable Object value) {
-        if (value instanceof Object[] array) {
-            return (long) array.length * FIELD_BYTES;
-        }
-        if (value instanceof byte[] bytes) {
-            return bytes.length;
-        }
-        return value instanceof String text ? text.length() : 0;
     }
 }
