@@ -14,8 +14,7 @@ final class SchemaLinker {
     private final Registry registry;
     private final Set<StoredSchema.Reference> seen = new HashSet<>();
 
-    /** Registries hold schemas from times when names and defaults were not checked. */
-    private final Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
+    private final Schema.Parser parser = lenientParser().setValidateDefaults(false);
 
     private SchemaLinker(Registry registry) {
         this.registry = registry;
@@ -30,6 +29,15 @@ final class SchemaLinker {
                     name + " is not valid Avro ("
                             + String.valueOf(e.getMessage()).replaceAll("\\s+", " ") + "): correct it in the registry",
                     e);
+        }
+    }
+
+    /** Registries hold schemas from times when names and defaults were not checked. */
+    private static Schema.Parser lenientParser() {
+        try {
+            return new Schema.Parser(NameValidator.NO_VALIDATION);
+        } catch (NoClassDefFoundError e) { // The application has an Avro before 1.12.
+            return new Schema.Parser();
         }
     }
 
