@@ -34,6 +34,9 @@ public class CsvSourceTask extends SourceTask {
     /** Ends a batch, whatever batch.size allows. */
     private static final long BATCH_BYTES_MAX = 8 << 20;
 
+    /** A worker stops a task only between two polls, so a long pause takes several. */
+    private static final long POLL_WAIT_MS_MAX = 50;
+
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** Keeps a stop from closing a file during a poll. */
     private final ReentrantLock reading = new ReentrantLock();
@@ -42,6 +45,7 @@ public class CsvSourceTask extends SourceTask {
     private @Nullable FileQueue queue;
     private @Nullable FileRecords current;
     private boolean idle;
+    private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
 
     @Override
@@ -71,8 +75,13 @@ public class CsvSourceTask extends SourceTask {
     public @Nullable List<SourceRecord> poll() throws InterruptedException {
         CsvSourceConfig typed = started(config);
         if (idle) {
-            stopped.await(typed.emptyPollWaitMs(), TimeUnit.MILLISECONDS);
+            long waitMs = Math.min(pauseLeftMs, POLL_WAIT_MS_MAX);
+            pauseLeftMs -= waitMs;
+            if (!stopped.await(waitMs, TimeUnit.MILLISECONDS) && pauseLeftMs > 0) {
+                return null;
+            }
         }
+        pauseLeftMs = typed.emptyPollWaitMs();
         List<SourceRecord> batch = new ArrayList<>(typed.batchSize());
         reading.lock();
         try {

@@ -514,6 +514,15 @@ class CsvSourceTaskTest {
         }
 
         @Test
+        void returns_to_the_worker_during_a_long_pause() throws IOException {
+            try (Run run = follow("empty.poll.wait.ms", "3600000")) {
+                assertThat(run.poll()).isNull();
+                write("a.csv", "id\n1\n");
+                assertThat(run.poll()).isNull();
+            }
+        }
+
+        @Test
         void ends_its_wait_when_it_is_stopped() throws InterruptedException {
             Run run = follow("empty.poll.wait.ms", "3600000");
             assertThat(run.poll()).isNull();
