@@ -15,6 +15,7 @@ public final class ConnectorLedger {
     private final LongAdder setAside = new LongAdder();
     private final Map<TopicPartition, PartitionLedger> partitions = new ConcurrentHashMap<>();
     private final Warnings warnings = new Warnings();
+    private volatile boolean endExpected;
     private volatile @Nullable InputEnd inputEnd;
 
     /**
@@ -79,6 +80,15 @@ public final class ConnectorLedger {
 
     public Warnings warnings() {
         return warnings;
+    }
+
+    /** Announces that {@link #flushAt} follows soon. */
+    public void expectEnd() {
+        endExpected = true;
+    }
+
+    boolean isEndExpected() {
+        return endExpected;
     }
 
     /**

@@ -39,6 +39,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** Limits how long a request of the connector or the user goes unnoticed. */
     private static final long POLL_MS_MAX = 500;
 
+    /** The same near the end of the input. Waking the consumer instead could break off a commit or a rebalance. */
+    private static final long POLL_NEAR_END_MS_MAX = 20;
+
     /** The longest wait for the next fetch of a backlog, while a batch has room. */
     private static final long FETCH_WAIT_MS = 10;
 
@@ -173,7 +176,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private boolean poll(long nowMs) {
         long untilMs = redeliverAtMs == 0 ? nextCommitMs : Math.min(nextCommitMs, redeliverAtMs);
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
-        ConsumerRecords<byte[], byte[]> records = consume(Math.max(0, Math.min(timeoutMs, POLL_MS_MAX)));
+        long pollMsMax = settings.counters().ledger().isEndExpected() ? POLL_NEAR_END_MS_MAX : POLL_MS_MAX;
+        ConsumerRecords<byte[], byte[]> records = consume(Math.max(0, Math.min(timeoutMs, pollMsMax)));
         if (records == null) {
             return false;
         }

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectWorker implements AutoCloseable {
 
     private final WorkerConfig config;
+    private final @Nullable Plugins sharedPlugins;
     private final RestExtensions restExtensions;
     private volatile @Nullable RunningWorker running;
     private volatile boolean closed;
@@ -52,8 +53,23 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Stores the config. {@link #start} starts the worker. */
     public ConnectWorker(WorkerConfig config) {
+        this(config, null);
+    }
+
+    /** @param sharedPlugins from {@link #discoverPlugins}, which the caller closes after the worker; null for its own */
+    public ConnectWorker(WorkerConfig config, @Nullable Plugins sharedPlugins) {
         this.config = config;
+        this.sharedPlugins = sharedPlugins;
         this.restExtensions = new RestExtensions(config);
+    }
+
+    /**
+     * Finds the plugins of a worker with these settings.
+     *
+     * @throws ConfigException when the plugin path can't be used
+     */
+    public static Plugins discoverPlugins(WorkerConfig config) {
+        return Plugins.discover(config.pluginPath(), config.pluginDiscovery(), ConnectWorker.class.getClassLoader());
     }
 
     /**
@@ -62,7 +78,7 @@ public final class ConnectWorker implements AutoCloseable {
      * @throws ConnectException when the cluster is unavailable or the topics can't be used
      */
     public void start() {
-        RunningWorker started = RunningWorker.start(config, InstantSource.system());
+        RunningWorker started = RunningWorker.start(config, sharedPlugins, InstantSource.system());
         started.storage().plan().listen(broadcast -> {
             if (broadcast instanceof Broadcast.LogLevel level) {
                 onLogLevel.accept(level);
@@ -432,6 +448,12 @@ public final class ConnectWorker implements AutoCloseable {
         RunningWorker worker = worker();
         return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.secrets()::hide)
                 .of(worker.storage().plan().image(), this::type);
+    }
+
+    /** Announces that {@link #flushAt} follows soon, so that the sinks' tasks on this worker notice it without delay. */
+    public void expectEndOfInput() {
+        RunningWorker worker = worker();
+        connectors().forEach(connector -> worker.reconciler().ledger(connector).expectEnd());
     }
 
     /**

@@ -31,12 +31,14 @@ public final class ConnectorCheck {
      * Validates configs.
      *
      * @param worker the settings of the worker that will run them
+     * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
      * @throws RequestRefusedException (400) for the first invalid connector, with all its errors in one line
      */
-    public static void requireValid(WorkerConfig worker, Map<String, Map<String, String>> connectors) {
+    public static void requireValid(WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
         withValidator(
                 worker,
+                plugins,
                 validator -> connectors.forEach((name, config) -> {
                     List<String> errors = problems(name, () -> validator.validate(config)).stream()
                             .filter(problem -> problem.judged(true).blocks())
@@ -73,9 +75,17 @@ public final class ConnectorCheck {
     }
 
     private static void withValidator(WorkerConfig worker, Consumer<ConfigValidator> check) {
-        try (Plugins plugins = Plugins.discover(
-                        worker.pluginPath(), worker.pluginDiscovery(), ConnectorCheck.class.getClassLoader());
-                Secrets secrets = new Secrets(worker, plugins)) {
+        try (Plugins plugins = ConnectWorker.discoverPlugins(worker)) {
+            withValidator(worker, plugins, check);
+        } catch (ConfigException e) {
+            throw RequestRefusedException.badRequest(e.getMessage());
+        } catch (IOException e) {
+            throw new ConnectException("Plugins can't be closed: " + e.getMessage(), e);
+        }
+    }
+
+    private static void withValidator(WorkerConfig worker, Plugins plugins, Consumer<ConfigValidator> check) {
+        try (Secrets secrets = new Secrets(worker, plugins)) {
             ConnectorClientConfigOverridePolicy policy = plugins.find(
                             PluginType.OVERRIDE_POLICY,
                             worker.clientOverridePolicy(),
@@ -87,8 +97,6 @@ public final class ConnectorCheck {
             check.accept(validator);
         } catch (ConfigException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
-        } catch (IOException e) {
-            throw new ConnectException("Plugins can't be closed: " + e.getMessage(), e);
         }
     }
 

@@ -44,6 +44,7 @@ public final class RunningWorker implements AutoCloseable {
 
     private final WorkerConfig config;
     private final Plugins registry;
+    private final boolean ownsRegistry;
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
 
@@ -80,6 +81,7 @@ public final class RunningWorker implements AutoCloseable {
     private RunningWorker(
             WorkerConfig config,
             Plugins registry,
+            boolean ownsRegistry,
             Secrets secrets,
             Clients clients,
             Admins admins,
@@ -89,6 +91,7 @@ public final class RunningWorker implements AutoCloseable {
             InstantSource clock) {
         this.config = config;
         this.registry = registry;
+        this.ownsRegistry = ownsRegistry;
         this.plugins = new ConfiguredPlugins(config, registry);
         this.secrets = secrets;
         var leases = new ConfigLeases(secrets::resolve, clock);
@@ -126,13 +129,11 @@ public final class RunningWorker implements AutoCloseable {
         });
     }
 
-    static RunningWorker start(WorkerConfig config, InstantSource clock) {
+    /** @param shared plugins that the caller owns; null to discover them */
+    static RunningWorker start(WorkerConfig config, @Nullable Plugins shared, InstantSource clock) {
         List<AutoCloseable> opened = new ArrayList<>();
         try {
-            Plugins registry = open(
-                    opened,
-                    Plugins.discover(
-                            config.pluginPath(), config.pluginDiscovery(), RunningWorker.class.getClassLoader()));
+            Plugins registry = shared != null ? shared : open(opened, ConnectWorker.discoverPlugins(config));
             Secrets secrets = open(opened, new Secrets(config, registry));
             ConnectorClientConfigOverridePolicy policy = registry.find(
                             PluginType.OVERRIDE_POLICY,
@@ -148,8 +149,8 @@ public final class RunningWorker implements AutoCloseable {
             String clusterId = clusterId(admin);
             PlanWatch watch = new PlanWatch();
             WorkerStorage storage = open(opened, StorageSetup.open(config, clients, admin, watch));
-            RunningWorker worker =
-                    new RunningWorker(config, registry, secrets, clients, admins, clusterId, storage, watch, clock);
+            RunningWorker worker = new RunningWorker(
+                    config, registry, shared == null, secrets, clients, admins, clusterId, storage, watch, clock);
             worker.publisher.start();
             worker.reconciler.start();
             return worker;
@@ -280,7 +281,9 @@ public final class RunningWorker implements AutoCloseable {
         metrics.close();
         secrets.close();
         try {
-            registry.close();
+            if (ownsRegistry) {
+                registry.close();
+            }
         } catch (IOException e) {
             LOG.warn("Plugin archives do not close: {}", e.getMessage());
         }

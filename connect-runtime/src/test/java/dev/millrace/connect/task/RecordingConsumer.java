@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -16,9 +17,16 @@ final class RecordingConsumer extends MockConsumer<byte[], byte[]> {
 
     final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     KafkaException commitFailure;
+    Duration lastPoll;
 
     RecordingConsumer() {
         super("earliest");
+    }
+
+    @Override
+    public synchronized ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        lastPoll = timeout;
+        return super.poll(timeout);
     }
 
     /** Returns nothing, like a real consumer that may not wait. */

@@ -329,6 +329,17 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void polls_briefly_once_the_end_is_expected() {
+            start();
+            step();
+            assertThat(consumer.lastPoll).hasMillis(500);
+
+            counters.ledger().expectEnd();
+            step();
+            assertThat(consumer.lastPoll).hasMillis(20);
+        }
+
+        @Test
         void flushes_once_and_commits_when_it_has_read_to_the_end() {
             start();
             flushAt(2);

@@ -3,6 +3,7 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.group.GroupSettings;
@@ -36,6 +37,7 @@ class ConnectService {
     private final BrokerService broker;
     private @Nullable ConnectWorker worker;
     private @Nullable HttpListener listener;
+    private @Nullable Plugins sharedPlugins;
     private boolean started;
     private volatile boolean stopped;
 
@@ -50,6 +52,11 @@ class ConnectService {
         listener = bound;
     }
 
+    /** Receives, before the start, the plugins that the process has loaded already. */
+    void share(@Nullable Plugins plugins) {
+        sharedPlugins = plugins;
+    }
+
     void start(@Observes @Priority(Starting.CONNECT) Starting starting) {
         if (!settings.has(Role.CONNECT)) {
             return;
@@ -59,7 +66,7 @@ class ConnectService {
         connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
         connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
         WorkerConfig workerConfig = WorkerConfig.of(connect);
-        worker = new ConnectWorker(workerConfig);
+        worker = new ConnectWorker(workerConfig, sharedPlugins);
         if (mayHavePeers() || broker.hasTopic(workerConfig.configTopic().name())) {
             var resume = new Thread(this::resume, "connect-resume");
             resume.setDaemon(true);

@@ -1,6 +1,7 @@
 package dev.millrace.server.assembly;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -38,6 +40,13 @@ public final class MillraceServer implements AutoCloseable {
      * @throws RuntimeException of the part that could not start
      */
     public static MillraceServer start(ServerConfig configured) {
+        MillraceServer server = assemble(configured);
+        server.startParts(null);
+        return server;
+    }
+
+    /** Connects the parts and starts none, so that nothing is created or bound yet. */
+    public static MillraceServer assemble(ServerConfig configured) {
         ServerConfig settings = withDefaultRoles(configured);
         check(settings);
         ConfigProviderResolver.setInstance(new SmallRyeConfigProviderResolver());
@@ -51,12 +60,20 @@ public final class MillraceServer implements AutoCloseable {
                 .addExtensions(new ConfigExtension(), new SettingsExtension(settings))
                 .addBeanClasses(BrokerService.class, ConnectService.class, HttpService.class)
                 .initialize();
-        var server = new MillraceServer(settings, container);
+        return new MillraceServer(settings, container);
+    }
+
+    /**
+     * Starts the parts of an assembled server. If one fails, the server is closed.
+     *
+     * @param plugins for the worker, which the caller closes after the server; null to let the worker find them
+     */
+    public void startParts(@Nullable Plugins plugins) {
         try {
+            container.select(ConnectService.class).get().share(plugins);
             container.getBeanManager().getEvent().fire(new Starting());
-            return server;
         } catch (RuntimeException | Error e) {
-            server.close();
+            close();
             throw e;
         }
     }

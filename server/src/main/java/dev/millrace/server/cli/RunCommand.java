@@ -84,10 +84,12 @@ final class RunCommand implements Command {
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
         boolean json = invocation.wantsJson();
         PrintWriter out = invocation.out();
-        var run = new PipelineRun(
-                options(invocation), json ? invocation.err() : out, !json && Boolean.getBoolean("millrace.terminal"));
-        StopHook.add(run::stop);
-        RunReport report = run.run();
+        RunReport report;
+        try (var run = new PipelineRun(
+                options(invocation), json ? invocation.err() : out, !json && Boolean.getBoolean("millrace.terminal"))) {
+            StopHook.add(run::stop);
+            report = run.run();
+        }
         if (json) {
             // JSON leaves some control characters unescaped. Their escapes are valid JSON too.
             out.println(TerminalText.line(new ObjectMapper().writeValueAsString(report)));

@@ -2,8 +2,10 @@ package dev.millrace.server.run;
 
 import dev.millrace.connect.pipeline.Pipeline;
 import dev.millrace.connect.pipeline.PipelineFile;
+import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.server.UserError;
@@ -11,7 +13,6 @@ import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +33,16 @@ import org.jspecify.annotations.Nullable;
  * shows their progress, and ends when all input is processed or on request. Errors in the pipeline are found before
  * anything is started or created.
  */
-public final class PipelineRun {
+public final class PipelineRun implements AutoCloseable {
 
+    /** The time between two lines of progress, and between two checks of the disk. */
     private static final long TICK_MS = 200;
+
+    /** The time between two reads of the parts' counters in a run that ends by itself. */
+    private static final long FINITE_TICK_MS = 20;
+
+    /** The admin client pauses this long in each description of a classic group. Kafka's default is 100. */
+    private static final int OWN_BROKER_RETRY_BACKOFF_MS = 2;
 
     /** Time to close the remaining parts in order when nothing can be written. */
     private static final long ABANDON_MS = 2_000;
@@ -44,6 +53,7 @@ public final class PipelineRun {
     private final @Nullable BrokerAccess cluster;
 
     private final Console console;
+    private final RunClasses classes = new RunClasses();
     private final CountDownLatch stop = new CountDownLatch(1);
     /** Fails when the disk is full. */
     private Runnable room = () -> {};
@@ -87,6 +97,12 @@ public final class PipelineRun {
         }
     }
 
+    /** Releases the jars of jobs and plugins, after the run. */
+    @Override
+    public void close() {
+        classes.close();
+    }
+
     private RunReport runHere() throws InterruptedException {
         long startedMs = System.currentTimeMillis();
         Path home = Path.of(System.getProperty("millrace.home", "."));
@@ -101,24 +117,29 @@ public final class PipelineRun {
         boolean untilDone =
                 options.untilDone() == null ? pipeline.finite() && part.holdsAllSources() : options.untilDone();
 
-        try (URLClassLoader jobClasses = PluginClassPath.loader(pipeline.classPath())) {
-            JobHost jobHost = new JobHost(pipeline.name(), jobClasses);
+        ServerConfig config = RunServerConfig.of(options, part, data);
+        MillraceServer.check(config);
+        WorkerConfig worker = MillraceServer.workerConfig(config, "127.0.0.1:0");
+        RunReport report;
+        try (var server = new PendingServer(config)) {
+            JobHost jobHost = new JobHost(pipeline.name(), classes.ofJobs(pipeline.classPath()));
             part.jobs().forEach(jobHost::check);
-            ServerConfig config = RunServerConfig.of(options, part, data);
-            MillraceServer.check(config);
-            ConnectorCheck.requireValid(MillraceServer.workerConfig(config, "127.0.0.1:0"), part.connectors());
-            RunReport report = deploy(part, config, jobHost, data, untilDone, startedMs);
-            // The sink has released an embedded database by now.
-            try (URLClassLoader drivers = PluginClassPath.plugins(System.getProperty("millrace.plugin.path", ""))) {
-                return report.with(Summary.lines(pipeline, report, new QueryView(drivers)));
-            }
-        } catch (java.io.IOException e) {
-            throw new UserError("classpath: " + e.getMessage(), e);
+            Plugins plugins = classes.plugins(worker);
+            ConnectorCheck.requireValid(worker, plugins, part.connectors());
+            report = deploy(part, () -> server.start(plugins), jobHost, data, untilDone, startedMs);
         }
+        // The sink has released an embedded database by now.
+        return report.with(Summary.lines(
+                pipeline, report, view -> new QueryView(classes.drivers(view, part, worker)).render(view)));
     }
 
     private RunReport deploy(
-            PipelinePart part, ServerConfig config, JobHost jobHost, Path data, boolean untilDone, long startedMs)
+            PipelinePart part,
+            Supplier<MillraceServer> server,
+            JobHost jobHost,
+            Path data,
+            boolean untilDone,
+            long startedMs)
             throws InterruptedException {
         try (DataDirectory held = DataDirectory.open(data, options.fresh())) {
             try {
@@ -126,7 +147,7 @@ public final class PipelineRun {
                 console.line("data in " + data);
                 held.requireRoom();
                 room = held::requireRoom;
-                return run(part, config, jobHost, data, untilDone, startedMs);
+                return run(part, server, jobHost, data, untilDone, startedMs);
             } catch (UserError | KafkaException e) {
                 RuntimeException reason = orFullDisk(held, e);
                 if (!deployed) {
@@ -153,12 +174,17 @@ public final class PipelineRun {
     }
 
     private RunReport run(
-            PipelinePart part, ServerConfig config, JobHost jobHost, Path data, boolean untilDone, long startedMs)
+            PipelinePart part,
+            Supplier<MillraceServer> start,
+            JobHost jobHost,
+            Path data,
+            boolean untilDone,
+            long startedMs)
             throws InterruptedException {
         if (cluster != null) {
             Cluster.requireReachable(cluster);
         }
-        MillraceServer server = MillraceServer.start(config);
+        MillraceServer server = start.get();
         try {
             console.line((cluster == null ? "server ready on " : "running on ")
                     + server.bootstrapServers()
@@ -203,7 +229,7 @@ public final class PipelineRun {
                 ? cluster
                 : BrokerAccess.of(server.bootstrapServers());
         List<RunningJob> jobs = new ArrayList<>();
-        try (Admin admin = Admin.create(brokers.config(Map.of()));
+        try (Admin admin = admin(brokers);
                 Consumer<byte[], byte[]> reader = reader(brokers)) {
             new Topics(admin).ensure(part.whole().topics());
             deployed = true;
@@ -219,6 +245,7 @@ public final class PipelineRun {
                     subscribers(progress.get(), jobHost),
                     new Backlog(admin, reader),
                     (sink, ends) -> server.connectWorker().flushAt(sink, ends),
+                    () -> jobs.forEach(RunningJob::requestCommit),
                     console,
                     LiveView.of(part, sink -> server.connectWorker().classLoader(sink)),
                     startedMs);
@@ -258,6 +285,13 @@ public final class PipelineRun {
         return worker::progress;
     }
 
+    private Admin admin(BrokerAccess brokers) {
+        return Admin.create(brokers.config(
+                cluster == null
+                        ? Map.of(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG, OWN_BROKER_RETRY_BACKOFF_MS)
+                        : Map.of()));
+    }
+
     private static Consumer<byte[], byte[]> reader(BrokerAccess brokers) {
         return RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")));
     }
@@ -266,23 +300,30 @@ public final class PipelineRun {
     private Optional<List<Finding>> follow(
             PipelinePart part, MillraceServer server, Supplier<Progress> snapshots, RunWatch watch, boolean untilDone)
             throws InterruptedException {
+        long shownAtMs = 0;
         do {
             Progress progress = snapshots.get();
-            // Checked before the errors that follow from it.
-            requireStorage(server);
             progress.requireNoFailure();
             long nowMs = System.currentTimeMillis();
-            watch.show(progress, nowMs);
+            if (Math.abs(nowMs - shownAtMs) >= TICK_MS) {
+                shownAtMs = nowMs;
+                requireStorage(server);
+                watch.show(progress, nowMs);
+            }
             if (untilDone) {
-                Optional<List<Finding>> findings = watch.finish(
-                        progress, progress.inputHasEnded(part.connectors().size()), nowMs);
+                boolean inputHasEnded = progress.inputHasEnded(part.connectors().size());
+                if (inputHasEnded && !part.connectors().isEmpty()) {
+                    server.connectWorker().expectEndOfInput();
+                }
+                Optional<List<Finding>> findings = watch.finish(progress, inputHasEnded, nowMs);
                 if (findings.isPresent()) {
+                    requireStorage(server);
                     return findings;
                 }
             } else {
                 watch.warnOfMissingTopics(progress, nowMs);
             }
-        } while (!stop.await(TICK_MS, TimeUnit.MILLISECONDS));
+        } while (!stop.await(untilDone ? FINITE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
         return Optional.empty();
     }
 

@@ -58,6 +58,19 @@ final class QueryView {
         }
     }
 
+    boolean hasDriver(Pipeline.View view) {
+        try {
+            for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
+                if (driver.acceptsURL(view.url())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException e) {
+            return true; // The driver refuses the URL, which the query reports.
+        }
+    }
+
     /** Returns the URL without its settings and user, which may contain a password. */
     private static String shown(String url) {
         return url.replaceFirst("[;?].*", "").replaceFirst("(//|:thin:).*@", "$1");

@@ -51,6 +51,9 @@ final class RunServerConfig {
             settings.put("log.dirs", data.resolve("log").toString());
             // Kafka waits for more members before it assigns partitions. All members of this group are in this process.
             settings.put("group.initial.rebalance.delay.ms", "0");
+            // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.
+            settings.put("offsets.topic.num.partitions", "1");
+            settings.put("transaction.state.log.num.partitions", "1");
         } else {
             settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? Role.NO_PART : "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());

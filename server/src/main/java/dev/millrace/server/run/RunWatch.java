@@ -22,23 +22,32 @@ final class RunWatch {
     private final List<Subscriber> subscribers;
     private final Backlog backlog;
     private final EndOfInput end;
+    private final EndSchedule schedule = new EndSchedule();
+    private final Runnable commitJobs;
     private final Console console;
     private final List<LiveView> views;
     private final long startedMs;
     private final Set<String> shownWarnings = new HashSet<>();
     private boolean topicsChecked;
 
-    /** @param flushAt see {@link EndOfInput} */
+    /**
+     * Creates a watch.
+     *
+     * @param flushAt see {@link EndOfInput}
+     * @param commitJobs has the jobs of this process commit; the end is found by their committed offsets
+     */
     RunWatch(
             List<Subscriber> subscribers,
             Backlog backlog,
             BiPredicate<String, Map<TopicPartition, Long>> flushAt,
+            Runnable commitJobs,
             Console console,
             List<LiveView> views,
             long startedMs) {
         this.subscribers = subscribers;
         this.backlog = backlog;
         this.end = new EndOfInput(subscribers, backlog, flushAt);
+        this.commitJobs = commitJobs;
         this.console = console;
         this.views = views;
         this.startedMs = startedMs;
@@ -83,10 +92,16 @@ final class RunWatch {
      */
     Optional<List<Finding>> finish(Progress progress, boolean inputHasEnded, long nowMs) throws InterruptedException {
         if (!inputHasEnded) {
+            schedule.notYet();
             end.notYet();
             return Optional.empty();
         }
+        if (!schedule.isDue(progress.accounts(), nowMs)) {
+            return Optional.empty();
+        }
+        commitJobs.run();
         return end.reached(progress, nowMs)
+                .filter(last -> schedule.sourcesAreQuiet(nowMs))
                 .map(last -> new Audit(subscribers, progress).all(last, backlog::isCompacted));
     }
 }

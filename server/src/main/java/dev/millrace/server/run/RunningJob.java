@@ -4,6 +4,7 @@ import dev.millrace.connect.task.Warnings;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
+import dev.millrace.streams.runtime.StreamThread;
 
 /** A streams job that runs in this process. */
 final class RunningJob {
@@ -44,6 +45,11 @@ final class RunningJob {
                 warnings.lines());
         return new JobProgress(
                 account, topics, metrics.consumed(), application.threads().size(), application.failure());
+    }
+
+    /** Has the job commit soon, whatever its interval. */
+    void requestCommit() {
+        job.application().threads().forEach(StreamThread::requestCommit);
     }
 
     /** Commits processed records and stops. */

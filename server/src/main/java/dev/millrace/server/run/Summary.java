@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Writes the summary of a run: the records and warnings of each part, the reasons of failed records, the pipeline's queries,
@@ -17,13 +18,13 @@ final class Summary {
 
     private Summary() {}
 
-    static List<String> lines(Pipeline pipeline, RunReport report, QueryView views) {
+    static List<String> lines(Pipeline pipeline, RunReport report, Function<Pipeline.View, String> views) {
         List<String> lines = new ArrayList<>();
         if (report.through()) {
             for (Pipeline.View view : pipeline.show()) {
                 lines.add("");
                 lines.add(view.title());
-                views.render(view).lines().forEach(lines::add);
+                views.apply(view).lines().forEach(lines::add);
             }
             lines.add("");
         }

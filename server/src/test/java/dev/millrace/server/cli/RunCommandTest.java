@@ -126,6 +126,22 @@ class RunCommandTest {
     }
 
     @Test
+    void ends_without_waiting_for_the_commit_interval_of_a_job() throws IOException {
+        assertThat(run("""
+                        topics: {in: {partitions: 1}, out: {partitions: 1}}
+                        connectors:
+                          read: {%s, to: in, count: 1}
+                          write: {%s, topics: out}
+                        jobs:
+                          copy: {class: %s, settings: {from: in, to: out}, config: {commit.interval.ms: 3600000}}
+                        """.formatted(SOURCE, SINK, Copy.class.getName())))
+                .as("%s", err)
+                .isZero();
+
+        assertThat(HoldingSink.WRITTEN).containsExactly("out=1");
+    }
+
+    @Test
     void fails_for_a_misspelt_topic_in_each_run() throws IOException {
         String pipeline =
                 "connectors: {read: {%s, to: orders, count: 1}, write: {%s, topics: ordres}}".formatted(SOURCE, SINK);

@@ -43,7 +43,7 @@ class SummaryTest {
                         "/data",
                         "b:9092",
                         List.of()),
-                new QueryView(SummaryTest.class.getClassLoader()));
+                new QueryView(SummaryTest.class.getClassLoader())::render);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commits the work of one thread: flushes the stores, commits output and offsets, then writes checkpoints. The stream thread only. */
+/** Commits the work of one thread: flushes the stores, commits output and offsets, then writes checkpoints. The stream thread only, but for {@link #request}. */
 final class Committer {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
 
@@ -26,6 +27,8 @@ final class Committer {
     private final RepartitionPurge purge;
     private final Runnable onProgress;
     private final long flushMsMax;
+
+    private final AtomicBoolean wanted = new AtomicBoolean();
 
     private boolean flushing;
     private long committedAtMs;
@@ -60,6 +63,11 @@ final class Committer {
         return flushing;
     }
 
+    /** Makes a commit due. */
+    void request() {
+        wanted.set(true);
+    }
+
     /** Forgets a commit that has begun, after its tasks were dropped. */
     void reset() {
         flushing = false;
@@ -74,7 +82,8 @@ final class Committer {
     /** Commits if a commit is due. A flush that takes longer than the time continues with the next call. */
     void maybeCommit(ProducerSession open, long timeMs) {
         long nowMs = clock.nowMs();
-        boolean requested = flushing
+        boolean requested = wanted.getAndSet(false)
+                || flushing
                 || tables.memoryIsUsedUp()
                 || tasks.runningTasks().stream().anyMatch(task -> task.graph().commitRequested());
         if (!requested && untilDueMs() > 0) {

@@ -160,6 +160,11 @@ public final class StreamThread implements Runnable {
         return status;
     }
 
+    /** Has the thread commit after its next poll. Returns at once. Any thread. */
+    public void requestCommit() {
+        committer.request();
+    }
+
     /** Commits, leaves the group and ends the thread. Returns at once. Any thread. */
     public void close() {
         closing.countDown();

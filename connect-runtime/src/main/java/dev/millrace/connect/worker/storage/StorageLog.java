@@ -241,7 +241,8 @@ public final class StorageLog implements AutoCloseable {
         ConnectException stopping = new ConnectException("The worker is stopping");
         requests.forEach(request -> request.done.completeExceptionally(stopping));
         underWay.forEach(request -> request.done.completeExceptionally(stopping));
-        consumer.close(CloseOptions.timeout(CLOSE));
+        // The consumer has nothing to commit, and would wait for the end of its last fetch.
+        consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
 
     private void hand(ConsumerRecord<byte[], byte[]> record) {
