@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -19,12 +20,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * {@code millrace warm-up}: starts a server on free ports, produces and consumes a few records, and stops. The launcher
- * runs it once to record the classes of a start.
+ * {@code millrace warm-up}: starts a server on free ports, produces and consumes a few records, and stops; or runs the
+ * {@link WarmUpPipeline}. The launcher runs it once for each of its archives, to record the classes that are used.
  */
 final class WarmUpCommand implements Command {
 
     private static final int RECORDS = 100;
+    private static final List<String> FREE_PORTS =
+            List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
 
     @Override
     public String name() {
@@ -45,6 +48,10 @@ final class WarmUpCommand implements Command {
     public Options options() {
         return new Options()
                 .addOption(Command.valued("roles", "ROLES", "Those of the server."))
+                .addOption(Option.builder()
+                        .longOpt("pipeline")
+                        .desc("Run a small pipeline on the server.")
+                        .get())
                 .addOption(Command.valued("client", "HOST:PORT", "Be the client of such a server."));
     }
 
@@ -57,10 +64,11 @@ final class WarmUpCommand implements Command {
             return 0;
         }
         String data = invocation.argument().orElseThrow(() -> new UsageException("no FOLDER given"));
-        List<String> settings = new ArrayList<>(List.of(
-                "listeners=PLAINTEXT://127.0.0.1:0",
-                ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0",
-                "log.dirs=" + data));
+        if (invocation.has("pipeline")) {
+            return WarmUpPipeline.run(Path.of(data), FREE_PORTS, invocation.out()) ? 0 : 1;
+        }
+        List<String> settings = new ArrayList<>(FREE_PORTS);
+        settings.add("log.dirs=" + data);
         invocation.value("roles").ifPresent(roles -> settings.add(ServerConfig.PROCESS_ROLES + "=" + roles));
         try (MillraceServer server = MillraceServer.start(ServerConfig.load(null, settings))) {
             return clients(server.bootstrapServers());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.millrace.server.cli.Millrace;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.run.PipelineRun;
 import dev.millrace.server.run.RunOptions;
@@ -22,11 +23,12 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the shipped pipelines that read no files, with the packaged plugins. */
+/** Runs the shipped pipelines that need no input, with the packaged plugins. */
 @Tag("long")
 class FeedPipelinesIT {
 
@@ -37,13 +39,17 @@ class FeedPipelinesIT {
     @TempDir
     Path folder;
 
-    private PipelineRun pipeline(String path, Map<String, String> settings) {
+    @BeforeEach
+    void install() {
         System.setProperty("millrace.home", HOME.toString());
         System.setProperty(
                 "millrace.plugin.path",
-                Stream.of("datagen", "jdbc", "social")
+                Stream.of("csv", "datagen", "jdbc", "social")
                         .map(name -> HOME + "/connectors/" + name + "/target/plugins")
                         .collect(Collectors.joining(",")));
+    }
+
+    private PipelineRun pipeline(String path, Map<String, String> settings) {
         List<String> freePorts =
                 List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
         return new PipelineRun(
@@ -51,6 +57,12 @@ class FeedPipelinesIT {
                         HOME.resolve(path), settings, null, null, folder.resolve("data"), false, freePorts, Set.of()),
                 new PrintWriter(output),
                 false);
+    }
+
+    @Test
+    void the_pipeline_that_trains_the_class_archive_succeeds() {
+        assertThat(Millrace.ofProcess().execute("warm-up", "--pipeline", folder.toString()))
+                .isZero();
     }
 
     @Test
