@@ -1,0 +1,102 @@
+package dev.millrace.schemas.registry.command;
+
+import dev.millrace.schemas.registry.error.RegistryException;
+import dev.millrace.schemas.registry.model.Definition;
+import dev.millrace.schemas.registry.model.Guids;
+import dev.millrace.schemas.registry.model.Metadata;
+import dev.millrace.schemas.registry.model.SchemaVersion;
+import dev.millrace.schemas.registry.state.RegistryState;
+import dev.millrace.schemas.registry.state.Versions;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the version of a subject that has a client's schema. The index finds the text as it was sent, which needs no parser and serves
+ * all schema types, and then its canonical text. Last, fingerprints find a version that is spelt differently.
+ */
+final class Lookup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Lookup.class);
+
+    private final RegistryState state;
+    private final Versions versions;
+    private final Parser parser;
+
+    Lookup(RegistryState state, Parser parser) {
+        this.state = state;
+        this.versions = state.versions();
+        this.parser = parser;
+    }
+
+    /** Returns the newest acceptable version with the request's schema. */
+    Optional<SchemaVersion> find(SchemaRequest request, Predicate<SchemaVersion> acceptable) {
+        String subject = request.subject();
+        boolean normalize = request.normalize() || state.config(subject).normalizes();
+        // With normalization, a version that has the normalized text comes first.
+        if (!normalize || !request.definition().isAvro()) {
+            Optional<SchemaVersion> asSent = equal(subject, request.definition(), acceptable);
+            if (asSent.isPresent()) {
+                return asSent;
+            }
+        }
+        Definition canonical =
+                parser.parse(subject, request.definition(), normalize).definition();
+        return equal(subject, canonical, acceptable)
+                .or(() -> equivalent(subject, canonical, acceptable))
+                .or(() -> {
+                    Definition heir = inheriting(subject, canonical);
+                    return heir.equals(canonical) ? Optional.empty() : equivalent(subject, heir, acceptable);
+                });
+    }
+
+    /** Returns the definition with the metadata and rules of the latest version, unless it has its own. */
+    Definition inheriting(String subject, Definition definition) {
+        Definition latest =
+                versions.latest(subject).map(SchemaVersion::definition).orElse(definition);
+        return definition.withContract(
+                definition.metadata() != null ? definition.metadata() : latest.metadata(),
+                definition.ruleSet() != null ? definition.ruleSet() : latest.ruleSet());
+    }
+
+    private Optional<SchemaVersion> equal(String subject, Definition definition, Predicate<SchemaVersion> acceptable) {
+        return versions.withGuidUnder(subject, Guids.of(definition))
+                .filter(version -> version.definition().equals(definition) && acceptable.test(version))
+                .reduce((older, newer) -> newer);
+    }
+
+    private Optional<SchemaVersion> equivalent(
+            String subject, Definition definition, Predicate<SchemaVersion> acceptable) {
+        return versions.newestFirst(subject)
+                .filter(version -> acceptable.test(version) && isEquivalent(definition, version))
+                .findFirst();
+    }
+
+    /** A client may send a schema with its references written out, and without the version in its metadata. */
+    private boolean isEquivalent(Definition sought, SchemaVersion version) {
+        Definition stored = version.definition();
+        Metadata metadata = sought.metadataOrEmpty();
+        return stored.isAvro()
+                && (sought.references().isEmpty()
+                        || Set.copyOf(sought.references()).equals(Set.copyOf(stored.references())))
+                && Objects.equals(sought.ruleSet(), stored.ruleSet())
+                && (metadata.version() == null || metadata.version().equals(String.valueOf(version.version())))
+                && metadata.withVersion(null).equals(stored.metadataOrEmpty().withVersion(null))
+                && hasMeaningOf(sought, version);
+    }
+
+    private boolean hasMeaningOf(Definition sought, SchemaVersion version) {
+        String subject = version.subject();
+        UUID fingerprint = parser.fingerprint(subject, sought);
+        try {
+            return fingerprint.equals(parser.fingerprint(subject, version.definition()));
+        } catch (RegistryException e) {
+            LOG.debug("A stored schema can't be parsed: subject={} version={}", subject, version.version(), e);
+            return false;
+        }
+    }
+}

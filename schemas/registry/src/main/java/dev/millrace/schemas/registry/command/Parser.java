@@ -1,0 +1,92 @@
+package dev.millrace.schemas.registry.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.schemas.registry.avro.AvroSchema;
+import dev.millrace.schemas.registry.error.ErrorCode;
+import dev.millrace.schemas.registry.error.RegistryException;
+import dev.millrace.schemas.registry.model.Definition;
+import dev.millrace.schemas.registry.model.Reference;
+import dev.millrace.schemas.registry.model.SchemaVersion;
+import dev.millrace.schemas.registry.model.Visibility;
+import dev.millrace.schemas.registry.state.Versions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+/** Parses the schemas of requests and of stored versions with their references, and caches them. */
+final class Parser {
+
+    /** Leaves room for the batch's header within a default topic's {@code max.message.bytes}. */
+    static final int SCHEMA_BYTES_MAX = 1_000_000;
+
+    /** A parsed schema takes about ten bytes for each character of its text. */
+    private static final long PARSED_CHARS_MAX = 2L * References.CHARS_MAX;
+
+    /** A fingerprint takes no room beside its texts, which the state holds anyway. */
+    private static final long FINGERPRINTED_CHARS_MAX = 32_000_000;
+
+    /** A request's schema, and the definition that is stored for it. */
+    record Parsed(Definition definition, AvroSchema schema) {}
+
+    private final Versions versions;
+    private final TextCache<AvroSchema> schemas = new TextCache<>(PARSED_CHARS_MAX);
+    private final TextCache<UUID> fingerprints = new TextCache<>(FINGERPRINTED_CHARS_MAX);
+
+    Parser(Versions versions) {
+        this.versions = versions;
+    }
+
+    /** Parses a request's schema, and gives it its canonical text. */
+    Parsed parse(String subject, Definition sent, boolean normalize) {
+        if (!sent.isAvro()) {
+            throw new RegistryException(
+                    ErrorCode.INVALID_SCHEMA,
+                    "The schema type " + sent.type() + " is not supported: use AVRO, or another registry");
+        }
+        if (sent.text().length() > SCHEMA_BYTES_MAX) {
+            throw tooLarge();
+        }
+        AvroSchema schema = parse(subject, sent, Visibility.ALL);
+        List<Reference> references = References.pinned(versions, subject, sent.references());
+        if (normalize) {
+            references = references.stream()
+                    .sorted(Comparator.comparing(Reference::subject).thenComparingInt(Reference::version))
+                    .distinct()
+                    .toList();
+            schema = parse(subject, sent.withSchema(schema.normalText(), references), Visibility.ALL);
+        }
+        return new Parsed(sent.withSchema(schema.canonicalText(), references), schema);
+    }
+
+    /**
+     * Refuses a schema that may be looked up, but not be registered. The stored text is parsed, so that it is known to be readable.
+     *
+     * @param strict whether deleted references, invalid namespaces and invalid defaults are refused
+     */
+    void validate(String subject, Definition canonical, boolean strict) {
+        parse(subject, canonical, Visibility.withDeleted(!strict)).validate(strict);
+    }
+
+    AvroSchema parse(SchemaVersion stored) {
+        return parse(stored.subject(), stored.definition(), Visibility.ALL);
+    }
+
+    private AvroSchema parse(String subject, Definition definition, Visibility references) {
+        return schemas.get(References.texts(versions, subject, definition, references), AvroSchema::parse);
+    }
+
+    /** Returns a hash of {@link AvroSchema#meaning}. */
+    UUID fingerprint(String subject, Definition definition) {
+        return fingerprints.get(
+                References.texts(versions, subject, definition, Visibility.ALL),
+                texts -> UUID.nameUUIDFromBytes(
+                        schemas.get(texts, AvroSchema::parse).meaning().getBytes(UTF_8)));
+    }
+
+    static RegistryException tooLarge() {
+        return new RegistryException(
+                ErrorCode.SCHEMA_TOO_LARGE,
+                "The schema takes more than " + SCHEMA_BYTES_MAX + " bytes: shorten it, or split it with references");
+    }
+}
