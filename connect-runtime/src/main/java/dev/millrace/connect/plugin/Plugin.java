@@ -24,6 +24,9 @@ public final class Plugin {
     private final PluginType type;
     private final ClassLoader loader;
 
+    /** The class that is not installed, and that this plugin runs for; null under the plugin's own name. */
+    private final @Nullable String standsInFor;
+
     /** The next lower version of the class. Set during the discovery. */
     private volatile @Nullable Plugin older;
 
@@ -37,18 +40,33 @@ public final class Plugin {
     private record Version(@Nullable String text) {}
 
     Plugin(String className, PluginType type, ClassLoader loader) {
+        this(className, type, loader, null);
+    }
+
+    private Plugin(String className, PluginType type, ClassLoader loader, @Nullable String standsInFor) {
         this.className = className;
         this.type = type;
         this.loader = loader;
+        this.standsInFor = standsInFor;
+    }
+
+    /** Returns this version of the plugin under the name of another class. */
+    Plugin asStandIn(String otherClassName) {
+        return new Plugin(className, type, loader, otherClassName);
+    }
+
+    /** Returns whether the plugin runs under the name of a class that is not installed. */
+    public boolean isStandIn() {
+        return standsInFor != null;
     }
 
     public String className() {
         return className;
     }
 
-    /** Returns the class name for configs: Kafka's, if the class replaces one of Kafka's. */
+    /** Returns the class name for configs: that of the class that it replaces or stands in for, else its own. */
     public String publicName() {
-        return KafkaPluginReplacements.kafkas(className);
+        return standsInFor == null ? KafkaPluginReplacements.kafkas(className) : standsInFor;
     }
 
     public PluginType type() {

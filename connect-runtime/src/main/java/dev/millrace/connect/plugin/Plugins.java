@@ -104,6 +104,7 @@ public final class Plugins implements Closeable {
             }
         }
         plugins.nameAliases();
+        plugins.addStandIns();
         return plugins;
     }
 
@@ -224,7 +225,17 @@ public final class Plugins implements Closeable {
         return bundled.contains(Path.of(plugin.location())) ? 2 : 1;
     }
 
-    /** Returns all plugins of a type, by class name. */
+    /** Stand-ins have no aliases, so they change the meaning of no short name. */
+    private void addStandIns() {
+        byClassName.forEach((type, plugins) -> StandIns.CLASS_NAMES.forEach((name, standInName) -> {
+            Plugin standIn = plugins.get(standInName);
+            if (standIn != null && find(type, name) == null) {
+                plugins.put(name, standIn.asStandIn(name));
+            }
+        }));
+    }
+
+    /** Returns all plugins of a type, by class name. A stand-in is there under both of its names. */
     public Collection<Plugin> of(PluginType type) {
         return Objects.requireNonNull(byClassName.get(type)).values().stream()
                 .sorted(Comparator.comparing(Plugin::className))
@@ -258,7 +269,8 @@ public final class Plugins implements Closeable {
         return find(types, name, "");
     }
 
-    private @Nullable Plugin find(PluginType type, String name) {
+    /** Returns the plugin for a class name or alias; null if there is none. */
+    public @Nullable Plugin find(PluginType type, String name) {
         Map<String, Plugin> plugins = Objects.requireNonNull(byClassName.get(type));
         Plugin plugin = plugins.get(name);
         if (plugin == null) {
@@ -299,8 +311,8 @@ public final class Plugins implements Closeable {
                         ? "; add its jars to one of these folders"
                         : "; there are: "
                                 + types.stream()
-                                        .flatMap(type -> of(type).stream())
-                                        .map(Plugin::className)
+                                        .flatMap(
+                                                type -> Objects.requireNonNull(byClassName.get(type)).keySet().stream())
                                         .sorted()
                                         .collect(Collectors.joining(", ")));
         return "No " + titles + " is called \"" + name + "\"" + (setting.isEmpty() ? "" : " (setting " + setting + ")")

@@ -191,13 +191,15 @@ final class ConfigValidator {
                 .mapToInt(setting -> setting.value().errors().size())
                 .sum();
         Map<String, String> warnings = new TreeMap<>();
+        configured.standInNotice(config).ifPresent(notice -> warnings.put(ConnectorDefinition.CONNECTOR_CLASS, notice));
         Set<String> mistakes = new HashSet<>();
         new UnknownSettings(known, own.names(), step -> declaresAll(values.get(step + "type")))
                 .in(config)
                 .forEach((name, remark) -> {
                     SettingAnswers.warn(settings, name, config.get(name), remark.message());
                     warnings.put(name, remark.message());
-                    if (remark.mistake()) {
+                    // The config of a stand-in comes from Kafka Connect, which has run it with these settings.
+                    if (remark.mistake() && !plugin.isStandIn()) {
                         mistakes.add(name);
                     }
                 });
@@ -407,13 +409,17 @@ final class ConfigValidator {
     }
 
     /**
-     * Logs the warnings for a connector that is being deployed.
+     * Logs the warnings for a connector that is being deployed. That of stand-ins is logged when the connector starts.
      *
      * @throws RequestRefusedException (400) that lists the errors, if there are any
      */
     static void requireValid(String connector, ConfigValidation validation) {
         if (validation.errorCount() == 0) {
-            validation.warnings().values().forEach(warning -> LOG.warn("connector={} {}", connector, warning));
+            validation.warnings().forEach((setting, warning) -> {
+                if (!setting.equals(ConnectorDefinition.CONNECTOR_CLASS)) {
+                    LOG.warn("connector={} {}", connector, warning);
+                }
+            });
             return;
         }
         StringBuilder message = new StringBuilder("Connector configuration is invalid and contains the following ")

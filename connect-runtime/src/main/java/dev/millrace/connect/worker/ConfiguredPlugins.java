@@ -7,6 +7,7 @@ import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.plugin.StandIns;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -15,7 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.Task;
@@ -59,6 +62,18 @@ public final class ConfiguredPlugins {
     /** Also fails without the required version, which the worker that has validated the config may have had. */
     public Plugin connectorToRun(Map<String, String> connectorConfig) {
         return connector(connectorConfig).requireVersion(connectorConfig.get(ConnectorDefinition.CONNECTOR_VERSION));
+    }
+
+    /** Returns the line that tells which of a connector's plugins are stand-ins. The worker's converters count too. */
+    public Optional<String> standInNotice(Map<String, String> connectorConfig) {
+        String key = connectorConfig.getOrDefault(WorkerConfig.KEY_CONVERTER, config.keyConverter());
+        String value = connectorConfig.getOrDefault(WorkerConfig.VALUE_CONVERTER, config.valueConverter());
+        return StandIns.notice(Stream.of(
+                        connector(connectorConfig),
+                        plugins.find(PluginType.CONVERTER, key),
+                        plugins.find(PluginType.CONVERTER, value))
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     public Clients.Owner owner(TaskId task, Map<String, String> resolved) {

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.supervision.ConnectorThread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
@@ -30,6 +31,11 @@ record ConnectorHost(
     @Override
     public Plugin plugin(Map<String, String> config) {
         return plugins.connectorToRun(config);
+    }
+
+    @Override
+    public Optional<String> standInNotice(Map<String, String> config) {
+        return plugins.standInNotice(config);
     }
 
     @Override

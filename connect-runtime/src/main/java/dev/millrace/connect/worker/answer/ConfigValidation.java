@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a validation, setting by setting.
  *
- * @param warnings a message for each unknown setting, by name; clients find it as the documentation of that setting
+ * @param warnings a message for each unknown setting, by name; clients find it as the documentation of that setting. The
+ *     notice of stand-ins is under {@code connector.class}.
  * @param mistakes the settings among them that a strict check refuses
  */
 public record ConfigValidation(

@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.connector.ConnectorContext;
@@ -51,6 +52,9 @@ public final class ConnectorThread extends PluginThread {
          * @throws ConnectException when there is no such plugin
          */
         Plugin plugin(Map<String, String> config);
+
+        /** Returns the line about plugins that run in place of those that the config names; empty if none does. */
+        Optional<String> standInNotice(Map<String, String> config);
 
         /** Returns the connector's config with references to config providers resolved. */
         Map<String, String> resolve(ConnectorPlan connector);
@@ -101,6 +105,10 @@ public final class ConnectorThread extends PluginThread {
 
     private void runConnector(ConnectorPlan plan, List<AutoCloseable> held) throws InterruptedException {
         Plugin plugin = host.plugin(plan.config());
+        host.standInNotice(plan.config()).ifPresent(notice -> {
+            LOG.warn("connector={} {}", plan.name(), notice);
+            addWarning(LOG.getName(), notice);
+        });
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             Connector connector = plugin.newInstance(Connector.class);
             connector.initialize(

@@ -63,10 +63,7 @@ public abstract class PluginThread {
 
     private void run(Supplier<@Nullable String> askVersion) {
         try {
-            WarningCapture.begin((logger, line) -> {
-                warnings.add(logger, line);
-                ledger.warnings().add(logger, line);
-            });
+            WarningCapture.begin(this::addWarning);
             version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
@@ -79,6 +76,12 @@ public abstract class PluginThread {
             ended = true;
             onChange.run();
         }
+    }
+
+    /** Shows a warning in the status, and in the summary of a run. */
+    final void addWarning(String logger, String line) {
+        warnings.add(logger, line);
+        ledger.warnings().add(logger, line);
     }
 
     /** Keeps the first failure; later ones may follow from it. */

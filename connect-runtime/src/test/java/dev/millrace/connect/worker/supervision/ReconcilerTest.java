@@ -18,6 +18,7 @@ import dev.millrace.connect.worker.storage.PlanStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -63,6 +64,11 @@ class ReconcilerTest {
         @Override
         public Plugin plugin(Map<String, String> config) {
             return plugins.find(PluginType.CONNECTORS, config.get("connector.class"), "connector.class");
+        }
+
+        @Override
+        public Optional<String> standInNotice(Map<String, String> config) {
+            return Optional.empty();
         }
 
         @Override
