@@ -6,6 +6,8 @@ import dev.millrace.connector.values.SettingException;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -21,6 +23,7 @@ public final class ConnectionConfig {
     public static final String PASSWORD = "connection.password";
     public static final String ATTEMPTS = "connection.attempts";
     public static final String BACKOFF_MS = "connection.backoff.ms";
+    public static final String PASS_UNKNOWN = "connection.pass.unknown";
     public static final String DIALECT = "dialect.name";
     public static final String DB_TIMEZONE = "db.timezone";
 
@@ -30,11 +33,13 @@ public final class ConnectionConfig {
      */
     public static final String ALLOW_CODE = "dev.millrace.connector.jdbc.allow.code.in.url";
 
+    private static final String PREFIX = "connection.";
     private static final Pattern URL_KIND = Pattern.compile("jdbc:\\w+:");
 
     private final AbstractConfig settings;
     private final Dialect dialect;
     private final ZoneId zone;
+    private final Map<String, String> driverProperties;
 
     /**
      * Checks the connection's settings.
@@ -46,6 +51,7 @@ public final class ConnectionConfig {
         this.settings = settings;
         this.dialect = dialect(url(), settings.getString(DIALECT));
         this.zone = zone(settings.getString(DB_TIMEZONE));
+        this.driverProperties = settings.getBoolean(PASS_UNKNOWN) ? unknownSettings() : Map.of();
     }
 
     /** Adds the connection's settings to those of a connector. */
@@ -75,6 +81,12 @@ public final class ConnectionConfig {
                         ConfigDef.Importance.LOW,
                         "The pause between these attempts, in milliseconds.")
                 .define(
+                        PASS_UNKNOWN,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether the driver gets each other setting connection.NAME as its property NAME.")
+                .define(
                         DIALECT,
                         ConfigDef.Type.STRING,
                         "",
@@ -102,6 +114,10 @@ public final class ConnectionConfig {
     String password() {
         Password password = settings.getPassword(PASSWORD);
         return password == null ? null : password.value();
+    }
+
+    Map<String, String> driverProperties() {
+        return driverProperties;
     }
 
     int attempts() {
@@ -153,6 +169,21 @@ public final class ConnectionConfig {
         return known;
     }
 
+    /** Drivers read properties like the settings of a URL, so the same ones are refused. */
+    private Map<String, String> unknownSettings() {
+        String bareUrl = url().startsWith("jdbc:h2:") ? "jdbc:h2:mem:;" : "?";
+        Map<String, String> properties = new HashMap<>();
+        settings.originalsWithPrefix(PREFIX).forEach((name, value) -> {
+            if (value != null && !settings.values().containsKey(PREFIX + name)) {
+                if (dialect.runningCode(bareUrl + name + "=" + value) != null) {
+                    requireCodeAllowed(PREFIX + Printable.line(name), "this property of the driver");
+                }
+                properties.put(name, value.toString());
+            }
+        });
+        return properties;
+    }
+
     /** Refuses a thing in a setting that can run code, unless the operator has set {@link #ALLOW_CODE}. */
     public static void requireCodeAllowed(String setting, String thing) {
         if (!Boolean.getBoolean(ALLOW_CODE)) {
@@ -164,7 +195,8 @@ public final class ConnectionConfig {
         }
     }
 
-    private static ZoneId zone(String zone) {
+    /** Reads the value of {@link #DB_TIMEZONE}. */
+    public static ZoneId zone(String zone) {
         try {
             return ZoneId.of(zone);
         } catch (DateTimeException e) {

@@ -81,6 +81,7 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
         Dialect.Access access = config.dialect().access(config.url(), config.zone(), admin);
         Properties properties = new Properties();
         properties.putAll(access.properties());
+        properties.putAll(config.driverProperties());
         if (config.user() != null) {
             properties.put("user", config.user());
         }

@@ -185,7 +185,11 @@ public final class JdbcSinkConfig {
             checkTable(Settings.TABLES_MAPPING, table);
             mapping.put(pair.substring(0, colon).strip(), table);
         }
-        return new TableNames(format, mapping, settings.getBoolean(Settings.TABLE_NORMALIZE));
+        return new TableNames(
+                format,
+                mapping,
+                settings.getBoolean(Settings.TABLE_NORMALIZE),
+                settings.getBoolean(Settings.TABLE_SPLIT));
     }
 
     private static void checkTable(String setting, String format) {

@@ -18,6 +18,7 @@ public final class Settings {
     static final String TABLE_NAME_FORMAT = "table.name.format";
     static final String TABLES_MAPPING = "topics.to.tables.mapping";
     static final String TABLE_NORMALIZE = "table.name.normalize";
+    static final String TABLE_SPLIT = "table.name.split";
     static final String TABLE_TYPES = "table.types";
     static final String VALUE_COLUMN = "string.output.value.column.name";
     static final String NULL_DEFAULT = "replace.null.with.default";
@@ -94,6 +95,12 @@ public final class Settings {
                     false,
                     ConfigDef.Importance.MEDIUM,
                     "Whether ${topic} in table.name.format has an underscore for each character but a to z, A to Z, 0 to 9 and _.")
+            .define(
+                    TABLE_SPLIT,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether a dot in the topic separates schema and table, like one in table.name.format.")
             .define(
                     TABLE_TYPES,
                     ConfigDef.Type.LIST,

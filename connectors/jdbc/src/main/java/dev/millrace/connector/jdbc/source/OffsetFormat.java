@@ -52,11 +52,13 @@ public final class OffsetFormat {
         if (table == null) {
             return List.of(Map.of(QUERY, QUERY));
         }
-        return Stream.of(
+        Stream<Map<String, String>> qualified = Stream.of(
                         String.join(".", table.name().parts()),
                         table.spellings().get(0))
                 .distinct()
-                .map(name -> with(Map.of(TABLE, name), "protocol", "1"))
+                .map(name -> with(Map.of(TABLE, name), "protocol", "1"));
+        // The form before the protocol 1. It stays the only offset of a table until the table has a new row.
+        return Stream.concat(qualified, Stream.of(Map.of(TABLE, table.name().table())))
                 .toList();
     }
 

@@ -240,7 +240,7 @@ public final class SourceSettings {
                                 .map(Enum::name)
                                 .toArray(String[]::new)),
                         Importance.LOW,
-                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, and the same with nanos; exact changes no date or time.");
+                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, micros_local_datetime_string (in db.timezone, without a zone), and the same with nanos; exact changes no date or time.");
     }
 
     private static ConfigDef polling(ConfigDef definition) {

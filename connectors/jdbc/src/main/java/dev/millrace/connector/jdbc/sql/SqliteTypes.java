@@ -4,7 +4,12 @@ import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -88,7 +93,8 @@ final class SqliteTypes implements SqlTypes {
         }
         return switch (column.kind()) {
             case JSON -> false;
-            case DECIMAL -> value instanceof Double || value instanceof Float || value instanceof byte[];
+            case DECIMAL ->
+                value instanceof Double || value instanceof Float || value instanceof byte[] || millis(value) != null;
             case BOOLEAN, BYTES, DATE, TIME, TIMESTAMP, OTHER -> value instanceof Number || value instanceof byte[];
             default -> value instanceof byte[];
         };
@@ -123,10 +129,27 @@ final class SqliteTypes implements SqlTypes {
         if (value instanceof Boolean flag) {
             return flag ? 1 : 0;
         }
+        Long millis = column.kind() == Kind.DECIMAL ? millis(value) : null;
+        if (millis != null) {
+            return millis;
+        }
         if (value instanceof LocalDateTime time) {
             return SqlText.of(time);
         }
         return value instanceof Number || value instanceof byte[] ? value : value.toString();
+    }
+
+    /** Confluent's sink stores times as milliseconds in NUMERIC columns. Returns null if the value is no such time. */
+    private static @Nullable Long millis(Object value) {
+        Object moment = value;
+        if (value instanceof LocalDate date) {
+            moment = date.atStartOfDay().toInstant(ZoneOffset.UTC);
+        } else if (value instanceof LocalTime time) {
+            moment = time.atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
+        }
+        return moment instanceof Instant instant && instant.equals(instant.truncatedTo(ChronoUnit.MILLIS))
+                ? instant.toEpochMilli()
+                : null;
     }
 
     private static boolean keepsText(ColumnType column) {

@@ -91,6 +91,9 @@ final class ColumnValues {
         return switch (logical) {
             case MICRO_DURATION, NANO_DURATION -> column.kind() != Kind.INTERVAL;
             case BITS -> column.kind() != Kind.BITS;
+            // Sinks that don't know Debezium's types create such columns for them.
+            case DATE, TIME, MICRO_TIME, NANO_TIME, TIMESTAMP, MICRO_TIMESTAMP, NANO_TIMESTAMP ->
+                column.kind() == Kind.WHOLE_NUMBER;
             default -> schema.type() == Schema.Type.STRING;
         };
     }

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink.row;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * Names the tables of topics.
@@ -10,8 +11,9 @@ import java.util.regex.Pattern;
  * @param format for all topics that are not mapped, with {@code ${topic}} in it
  * @param mapping tables of single topics
  * @param normalize whether a topic's name has an underscore for each character that is no letter, digit or underscore
+ * @param split whether the dots of a topic separate catalog, schema and table
  */
-public record TableNames(String format, Map<String, String> mapping, boolean normalize) {
+public record TableNames(String format, Map<String, String> mapping, boolean normalize, boolean split) {
 
     private static final Pattern SPECIAL = Pattern.compile("[^a-zA-Z0-9_]");
 
@@ -24,6 +26,14 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
         if (mapped != null) {
             return TableName.of(mapped, topic);
         }
-        return TableName.of(format, normalize ? SPECIAL.matcher(topic).replaceAll("_") : topic);
+        String name = normalize ? SPECIAL.matcher(topic).replaceAll("_") : topic;
+        try {
+            return TableName.of(split ? format.replace("${topic}", name) : format, name);
+        } catch (IllegalArgumentException e) {
+            throw new ConnectException(
+                    "topic " + topic + " names no table: " + e.getMessage()
+                            + "; set table.name.format, or table.name.split=false",
+                    e);
+        }
     }
 }

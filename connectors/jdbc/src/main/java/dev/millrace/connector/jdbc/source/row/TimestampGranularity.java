@@ -6,6 +6,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
@@ -21,9 +23,11 @@ public enum TimestampGranularity {
     MICROS_LONG,
     MICROS_STRING,
     MICROS_ISO_DATETIME_STRING,
+    MICROS_LOCAL_DATETIME_STRING,
     NANOS_LONG,
     NANOS_STRING,
     NANOS_ISO_DATETIME_STRING,
+    NANOS_LOCAL_DATETIME_STRING,
     /** Changes no date or time, and so also sets the types of times of day. */
     EXACT;
 
@@ -32,7 +36,7 @@ public enum TimestampGranularity {
     private static final int NANOS = 9;
 
     /** Returns a type that converts instants. Debezium's names let sinks know the fields as moments. */
-    FieldType fieldType() {
+    FieldType fieldType(ZoneId zone) {
         return switch (this) {
             case CONNECT_LOGICAL -> cutting(Timestamp.builder(), MILLIS, TimestampGranularity::date);
             case MICROS_LONG -> number(LogicalType.MICRO_TIMESTAMP);
@@ -41,6 +45,8 @@ public enum TimestampGranularity {
             case NANOS_STRING -> digits(NANOS);
             case MICROS_ISO_DATETIME_STRING -> iso(MICROS);
             case NANOS_ISO_DATETIME_STRING -> iso(NANOS);
+            case MICROS_LOCAL_DATETIME_STRING -> local(MICROS, zone);
+            case NANOS_LOCAL_DATETIME_STRING -> local(NANOS, zone);
             case EXACT -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
         };
     }
@@ -74,6 +80,16 @@ public enum TimestampGranularity {
         DateTimeFormatter format =
                 new DateTimeFormatterBuilder().appendInstant(scale).toFormatter(Locale.ROOT);
         return cutting(LogicalType.ZONED_TIMESTAMP.builder(), scale, format::format);
+    }
+
+    /** A moment in the hour that the zone repeats has no local time of its own. */
+    private static FieldType local(int scale, ZoneId zone) {
+        DateTimeFormatter format =
+                DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss." + "S".repeat(scale), Locale.ROOT);
+        return cutting(SchemaBuilder.string(), scale, instant -> {
+            ZonedDateTime time = instant.atZone(zone);
+            return time.equals(time.withEarlierOffsetAtOverlap()) ? format.format(time) : Inexact.UNFIT;
+        });
     }
 
     private static BigInteger since1970(Instant instant, int scale) {

@@ -65,7 +65,7 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                                 ? FieldType.exact(LogicalType.ZONED_TIME)
                                 : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
                     case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
-                        FieldType instants = granularity.fieldType();
+                        FieldType instants = granularity.fieldType(zone);
                         yield new FieldType(instants.schema(), value -> timestamp(value, instants.conversion()));
                     }
                 };
