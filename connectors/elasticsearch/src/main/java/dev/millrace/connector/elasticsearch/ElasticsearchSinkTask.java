@@ -11,6 +11,7 @@ import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
@@ -38,7 +39,12 @@ public final class ElasticsearchSinkTask extends SinkTask {
 
     /** The state between start and stop. */
     private record Running(
-            Rest rest, ChangeMaker maker, Refusals refusals, BulkWriter writer, DeliveredOffsets offsets) {}
+            Rest rest,
+            ChangeMaker maker,
+            Refusals malformed,
+            Refusals invalid,
+            BulkWriter writer,
+            DeliveredOffsets offsets) {}
 
     private @Nullable Running running;
 
@@ -59,6 +65,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
                 rest,
                 new ChangeMaker(config.documentRules()),
                 refusals,
+                new Refusals(context.errantRecordReporter(), config.invalid()),
                 new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, refusals),
                 new DeliveredOffsets(config, refusals, warnings));
     }
@@ -81,7 +88,8 @@ public final class ElasticsearchSinkTask extends SinkTask {
         try {
             return task.maker().make(record);
         } catch (DocumentException e) {
-            task.refusals().refuse(record, e.reason());
+            boolean isMalformed = record.value() != null && !ValueText.isNested(record.value());
+            (isMalformed ? task.malformed() : task.invalid()).refuse(record, e.reason());
             return null;
         }
     }

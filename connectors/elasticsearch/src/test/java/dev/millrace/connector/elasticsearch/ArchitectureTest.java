@@ -23,7 +23,9 @@ class ArchitectureTest {
                     "dev.millrace.connector.elasticsearch.(*)..")
             .should()
             .notDependOnEachOther()
-            .ignoreDependency(alwaysTrue(), resideInAnyPackage("..elasticsearch.cluster", "..elasticsearch.task"));
+            .ignoreDependency(alwaysTrue(), resideInAnyPackage("..elasticsearch.cluster", "..elasticsearch.task"))
+            .ignoreDependency(
+                    resideInAnyPackage("..elasticsearch.confluent"), resideInAnyPackage("..elasticsearch.sink"));
 
     @ArchTest
     static final ArchRule documents_and_positions_know_nothing_of_requests = noClasses()

@@ -14,6 +14,7 @@ import org.apache.http.Header;
 import org.apache.http.HttpHost;
 import org.apache.http.auth.AuthScope;
 import org.apache.http.auth.UsernamePasswordCredentials;
+import org.apache.http.conn.ssl.NoopHostnameVerifier;
 import org.apache.http.impl.client.BasicCredentialsProvider;
 import org.apache.http.message.BasicHeader;
 import org.apache.http.ssl.SSLContextBuilder;
@@ -50,6 +51,9 @@ public final class Cluster {
                         credentials.setCredentials(AuthScope.ANY, new UsernamePasswordCredentials(user, password));
                         http.setDefaultCredentialsProvider(credentials);
                     }
+                    if (!config.verifiesHost()) {
+                        http.setSSLHostnameVerifier(NoopHostnameVerifier.INSTANCE);
+                    }
                     return ssl == null ? http : http.setSSLContext(ssl);
                 });
         String path = config.urls().get(0).getPath();
@@ -84,7 +88,8 @@ public final class Cluster {
             if (keystore != null) {
                 setting = ConnectionSettings.KEYSTORE;
                 char[] password = characters(config.password(ConnectionSettings.KEYSTORE_PASSWORD));
-                ssl.loadKeyMaterial(new File(keystore), password, password);
+                char[] keyPassword = characters(config.password(ConnectionSettings.KEY_PASSWORD));
+                ssl.loadKeyMaterial(new File(keystore), password, keyPassword == null ? password : keyPassword);
             }
             return ssl.build();
         } catch (IOException | GeneralSecurityException e) {

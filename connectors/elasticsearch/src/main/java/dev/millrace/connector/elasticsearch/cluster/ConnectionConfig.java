@@ -83,6 +83,10 @@ public final class ConnectionConfig {
         return settings.getInt(ConnectionSettings.READ_TIMEOUT_MS);
     }
 
+    boolean verifiesHost() {
+        return settings.getBoolean(ConnectionSettings.VERIFY_HOST);
+    }
+
     boolean compresses() {
         return settings.getBoolean(ConnectionSettings.COMPRESSION);
     }

@@ -17,6 +17,8 @@ public final class ConnectionSettings {
     static final String TRUSTSTORE_PASSWORD = "elastic.https.ssl.truststore.password";
     static final String KEYSTORE = "elastic.https.ssl.keystore.location";
     static final String KEYSTORE_PASSWORD = "elastic.https.ssl.keystore.password";
+    static final String KEY_PASSWORD = "elastic.https.ssl.key.password";
+    static final String VERIFY_HOST = "elastic.https.verify.host";
     static final String MAX_RETRIES = "max.retries";
     static final String RETRY_BACKOFF_MS = "retry.backoff.ms";
 
@@ -97,6 +99,18 @@ public final class ConnectionSettings {
                         ConfigDef.Type.PASSWORD,
                         null,
                         Importance.MEDIUM,
-                        "The password of the key store.");
+                        "The password of the key store.")
+                .define(
+                        KEY_PASSWORD,
+                        ConfigDef.Type.PASSWORD,
+                        null,
+                        Importance.LOW,
+                        "The password of the key in the key store. Default: that of the store.")
+                .define(
+                        VERIFY_HOST,
+                        ConfigDef.Type.BOOLEAN,
+                        true,
+                        Importance.LOW,
+                        "Whether the certificate of a node must name the host in its address.");
     }
 }

@@ -63,7 +63,7 @@ public final class DeliveredOffsets {
         void conflictsWith(long storedVersion) {
             conflictCount.incrementAndGet();
             Change ignored = change();
-            if (isRepeated || !versionsAreOffsets || ignored.version() == null) {
+            if (isRepeated || !versionsAreOffsets || ignored.version() == null || !ignored.replacesByKey()) {
                 return; // The user's own versions, or the id of a repeated record, have done their job.
             }
             if (Change.isReplayed(ignored.record())) {

@@ -3,6 +3,7 @@ package dev.millrace.connector.elasticsearch.sink;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues;
+import dev.millrace.connector.elasticsearch.sink.document.DocumentJson;
 import dev.millrace.connector.elasticsearch.sink.document.IndexName;
 import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.values.SettingException;
@@ -73,10 +74,10 @@ public final class ElasticsearchSinkConfig {
                 indexName(namesDataStream ? stream : null),
                 settings.getBoolean(Settings.KEY_IGNORE) || toDataStream,
                 Set.copyOf(settings.getList(Settings.KEY_IGNORE_TOPICS)),
+                settings.getBoolean(Settings.KEY_REQUIRED),
                 settings.getBoolean(Settings.GENERATED_IDS),
                 upserts,
                 NullValues.valueOf(choice(Settings.NULL_VALUES)),
-                settings.getBoolean(Settings.COMPACT_MAPS),
                 toDataStream,
                 text(Settings.DATA_STREAM_TIMESTAMP),
                 versionHeader);
@@ -89,6 +90,7 @@ public final class ElasticsearchSinkConfig {
         }
         return streamType == null
                 ? indexName(Settings.INDEX, settings.getString(Settings.INDEX))
+                        .except(ExternalResources.byTopic(settings, Settings.INDEX_MAPPING))
                 : indexName(
                         Settings.DATA_STREAM_DATASET,
                         streamType + "-" + settings.getString(Settings.DATA_STREAM_DATASET) + "-"
@@ -131,6 +133,17 @@ public final class ElasticsearchSinkConfig {
 
     public Malformed malformed() {
         return Malformed.valueOf(choice(Settings.MALFORMED));
+    }
+
+    /** Returns the reaction to a record that lacks its value, id, version or index. */
+    public Malformed invalid() {
+        return text(Settings.INVALID) == null ? malformed() : Malformed.valueOf(choice(Settings.INVALID));
+    }
+
+    DocumentJson.Forms forms() {
+        return new DocumentJson.Forms(
+                settings.getBoolean(Settings.COMPACT_MAPS),
+                choice(Settings.LOGICAL_TYPES).equals("ENCODED"));
     }
 
     public Bulk bulk() {

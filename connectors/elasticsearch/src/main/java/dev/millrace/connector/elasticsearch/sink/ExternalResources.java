@@ -3,7 +3,6 @@ package dev.millrace.connector.elasticsearch.sink;
 import dev.millrace.connector.values.SettingException;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -23,7 +22,7 @@ record ExternalResources(Map<String, String> byTopic, boolean areAliases, boolea
      */
     static ExternalResources of(AbstractConfig settings, String topics) {
         String usage = settings.getString(Settings.EXTERNAL_USAGE).toUpperCase(Locale.ROOT);
-        Map<String, String> byTopic = byTopic(settings.getList(Settings.EXTERNAL_MAPPING));
+        Map<String, String> byTopic = byTopic(settings, Settings.EXTERNAL_MAPPING);
         if (usage.equals("DISABLED") != byTopic.isEmpty()) {
             throw byTopic.isEmpty()
                     ? new SettingException(
@@ -43,17 +42,17 @@ record ExternalResources(Map<String, String> byTopic, boolean areAliases, boolea
         return new ExternalResources(byTopic, usage.startsWith("ALIAS"), usage.endsWith("DATASTREAM"));
     }
 
-    private static Map<String, String> byTopic(List<String> mapping) {
+    /** Reads a setting with the target of each topic. */
+    static Map<String, String> byTopic(AbstractConfig settings, String setting) {
         Map<String, String> byTopic = new HashMap<>();
-        for (String entry : mapping) {
+        for (String entry : settings.getList(setting)) {
             int colon = entry.indexOf(':');
             String target = entry.substring(colon + 1).strip();
             if (colon < 1 || target.isEmpty()) {
-                throw new SettingException(
-                        Settings.EXTERNAL_MAPPING, "expected TOPIC:TARGET, such as orders:shop-orders; not " + entry);
+                throw new SettingException(setting, "expected TOPIC:TARGET, such as orders:shop-orders; not " + entry);
             }
             if (byTopic.put(entry.substring(0, colon).strip(), target) != null) {
-                throw new SettingException(Settings.EXTERNAL_MAPPING, "a topic has one target; see " + entry);
+                throw new SettingException(setting, "a topic has one target; see " + entry);
             }
         }
         return byTopic;

@@ -38,7 +38,7 @@ public final class Indexes {
     private final Rest rest;
     private final Consumer<String> warnings;
     private final Predicate<String> ignoresSchema;
-    private final boolean compactsMaps;
+    private final DocumentJson.Forms forms;
     private final boolean createsIndexes;
     /** By the name that documents are sent to; the least recently used one first. */
     private final Map<String, Known> known = new LinkedHashMap<>(16, 0.75f, true);
@@ -47,7 +47,7 @@ public final class Indexes {
         this.rest = rest;
         this.warnings = warnings;
         this.ignoresSchema = config.ignoresSchema();
-        this.compactsMaps = config.documentRules().compactsMaps();
+        this.forms = config.forms();
         this.createsIndexes = !config.requiresAlias() && !config.documentRules().toDataStream();
     }
 
@@ -57,7 +57,7 @@ public final class Indexes {
         IndexMapping mapping = known(change.index(), mapsFields).mapping();
         while (true) {
             NewFields fields = new NewFields(mapping);
-            byte[] json = new DocumentJson(change, compactsMaps, fields, warnings).write(mapping.root());
+            byte[] json = new DocumentJson(change, forms, fields, warnings).write(mapping.root());
             JsonNode request = fields.request();
             IndexMapping extended = request == null || !mapsFields ? null : extend(change.index(), mapping, request);
             if (extended == null) {

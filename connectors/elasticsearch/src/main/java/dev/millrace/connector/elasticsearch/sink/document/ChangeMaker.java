@@ -29,6 +29,7 @@ public final class ChangeMaker {
      * @param index the name of the index or data stream
      * @param ignoresKeys whether ids are made of topic, partition and offset instead of the record's key
      * @param topicsWithoutKeys topics whose keys are ignored in any case
+     * @param requiresKeys whether a record whose key is not ignored must have one
      * @param generatesIds whether the server generates ids for records whose key is ignored
      * @param upserts whether fields are merged into an existing document
      * @param toDataStream whether documents are only added, with an {@code @timestamp}
@@ -39,16 +40,20 @@ public final class ChangeMaker {
             IndexName index,
             boolean ignoresKeys,
             Set<String> topicsWithoutKeys,
+            boolean requiresKeys,
             boolean generatesIds,
             boolean upserts,
             NullValues nullValues,
-            boolean compactsMaps,
             boolean toDataStream,
             @Nullable String timestampField,
             @Nullable String versionHeader) {
 
         private boolean hasKey(SinkRecord record) {
-            return record.key() != null && !ignoresKeys && !topicsWithoutKeys.contains(record.topic());
+            return record.key() != null && usesKey(record);
+        }
+
+        private boolean usesKey(SinkRecord record) {
+            return !ignoresKeys && !topicsWithoutKeys.contains(record.topic());
         }
     }
 
@@ -99,6 +104,9 @@ public final class ChangeMaker {
 
     private @Nullable String id(SinkRecord record) throws DocumentException {
         if (!rules.hasKey(record)) {
+            if (rules.requiresKeys() && rules.usesKey(record)) {
+                throw new DocumentException("the record has no key for its id; set key.ignore=true");
+            }
             return rules.generatesIds()
                     ? null
                     : record.originalTopic() + "+" + record.originalKafkaPartition() + "+"

@@ -46,18 +46,25 @@ public final class DocumentJson {
     /** Elasticsearch's limit, less room for sign, point and exponent. Its own refusal does not name the field. */
     private static final int DIGITS_MAX = StreamReadConstraints.DEFAULT_MAX_NUM_LEN - 20;
 
+    /**
+     * The settings for the forms of values.
+     *
+     * @param compactsMaps whether a map with keys other than text becomes an object, instead of a list of keys and values
+     * @param encoded whether times are the record's numbers, and JSON is text
+     */
+    public record Forms(boolean compactsMaps, boolean encoded) {}
+
     private final Change change;
-    private final boolean compactsMaps;
+    private final Forms forms;
     private final NewFields newFields;
     private final Consumer<String> warnings;
 
     /** An upsert merges objects, and replaces an array as a whole. */
     private int arrayDepth;
 
-    /** @param compactsMaps whether a map with keys other than text becomes an object, instead of a list of keys and values */
-    public DocumentJson(Change change, boolean compactsMaps, NewFields newFields, Consumer<String> warnings) {
+    public DocumentJson(Change change, Forms forms, NewFields newFields, Consumer<String> warnings) {
         this.change = change;
-        this.compactsMaps = compactsMaps;
+        this.forms = forms;
         this.newFields = newFields;
         this.warnings = warnings;
     }
@@ -121,7 +128,7 @@ public final class DocumentJson {
     private Object map(@Nullable Schema schema, Map<?, ?> map, MappedField parent) throws ValueException {
         Schema keySchema = schema == null ? null : schema.keySchema();
         Schema valueSchema = schema == null ? null : schema.valueSchema();
-        if (compactsMaps || map.keySet().stream().allMatch(String.class::isInstance)) {
+        if (forms.compactsMaps() || map.keySet().stream().allMatch(String.class::isInstance)) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
                 put(fields, name(keySchema, entry.getKey()), valueSchema, entry.getValue(), parent);
@@ -168,13 +175,15 @@ public final class DocumentJson {
 
     private @Nullable Object scalar(@Nullable Schema schema, @Nullable Object value, MappedField field)
             throws ValueException {
-        if (field.isNew()) {
-            // An upsert would keep the keys that a later document of JSON lacks.
-            newFields.add(field, FieldType.of(schema, value, change.action() != Action.UPSERT));
-        }
         LogicalType logical = LogicalType.of(schema);
+        if (field.isNew()) {
+            newFields.add(field, newType(schema, logical, value));
+        }
         if (value == null) {
             return null;
+        }
+        if (logical != null && forms.encoded() && EncodedTimes.fits(logical, field)) {
+            return EncodedTimes.number(logical, value);
         }
         if (logical != null && field.needsEncoded(logical)) {
             warn(field, "so it gets Debezium's encoding instead of a date, time or decimal; write to a new index");
@@ -185,6 +194,15 @@ public final class DocumentJson {
         }
         Object converted = ConnectValues.toJava(schema, value);
         return converted instanceof Number number ? number(number, field) : converted;
+    }
+
+    private @Nullable FieldType newType(
+            @Nullable Schema schema, @Nullable LogicalType logical, @Nullable Object value) {
+        if (logical != null && forms.encoded() && EncodedTimes.isMappedAsNumber(logical)) {
+            return FieldType.LONG;
+        }
+        // An upsert would keep the keys that a later document of JSON lacks.
+        return FieldType.of(schema, value, change.action() != Action.UPSERT && !forms.encoded());
     }
 
     /** Returns JSON as a document, if its field takes one. A string and null keep their text, which tells them from others. */

@@ -31,6 +31,10 @@ public final class IndexName {
     private final List<Part> parts = new ArrayList<>();
     private final boolean hasFields;
 
+    private IndexName(boolean hasFields) {
+        this.hasFields = hasFields;
+    }
+
     /** @throws IllegalArgumentException for an unknown placeholder or a wrong pattern */
     public IndexName(String format) {
         hasFields = format.contains("${field:");
@@ -50,7 +54,7 @@ public final class IndexName {
      * @param names the name for each topic
      */
     public static IndexName ofTopics(Map<String, String> names) {
-        IndexName name = new IndexName("");
+        IndexName name = new IndexName(false);
         name.parts.add(record -> {
             String found = names.get(record.topic());
             if (found == null) {
@@ -58,6 +62,19 @@ public final class IndexName {
                         "topic " + record.topic() + " is missing in topic.to.external.resource.mapping");
             }
             return found;
+        });
+        return name;
+    }
+
+    /** Returns names by this format, except for the topics that have one here. */
+    public IndexName except(Map<String, String> names) {
+        if (names.isEmpty()) {
+            return this;
+        }
+        IndexName name = new IndexName(hasFields);
+        name.parts.add(record -> {
+            String found = names.get(record.topic());
+            return found == null ? of(record) : found;
         });
         return name;
     }

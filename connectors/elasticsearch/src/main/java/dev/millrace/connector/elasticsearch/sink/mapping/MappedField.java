@@ -99,6 +99,11 @@ public final class MappedField {
         return isDisabled() || type.equals("object") || type.equals("nested") || type.equals("flattened");
     }
 
+    /** Returns whether the field takes a date as text. */
+    public boolean isDate() {
+        return type.equals("date") || type.equals("date_nanos");
+    }
+
     /** Returns whether the field takes any JSON, and does not index it. */
     public boolean isDisabled() {
         return type.equals(DISABLED);

@@ -19,7 +19,16 @@ class ChangeMakerTest {
 
     private static ChangeMaker maker(NullValues nullValues) {
         return new ChangeMaker(new ChangeMaker.Rules(
-                new IndexName("${topic}"), false, Set.of("clicks"), false, false, nullValues, true, false, null, null));
+                new IndexName("${topic}"),
+                false,
+                Set.of("clicks"),
+                false,
+                false,
+                false,
+                nullValues,
+                false,
+                null,
+                null));
     }
 
     private static Change change(Object key, Object value) throws DocumentException {

@@ -45,7 +45,8 @@ class DocumentJsonTest {
         SinkRecord record = new SinkRecord("orders", 0, null, "key", schema, value, 3);
         NewFields fields = new NewFields(mapping);
         Change change = new Change(record, "orders", "key", action, 3L, true, null);
-        byte[] json = new DocumentJson(change, compactsMaps, fields, warnings::add).write(mapping.root());
+        byte[] json = new DocumentJson(change, new DocumentJson.Forms(compactsMaps, false), fields, warnings::add)
+                .write(mapping.root());
         additions = fields.request();
         return new String(json, StandardCharsets.UTF_8).replace('"', '\'');
     }
