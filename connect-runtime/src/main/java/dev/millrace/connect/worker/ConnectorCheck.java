@@ -33,14 +33,18 @@ public final class ConnectorCheck {
      * @param worker the settings of the worker that will run them
      * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
+     * @return the warnings about ignored settings, without the notice of stand-ins, which a started connector has
      * @throws RequestRefusedException (400) for the first invalid connector, with all its errors in one line
      */
-    public static void requireValid(WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
+    public static List<Problem> requireValid(
+            WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
+        List<Problem> warnings = new ArrayList<>();
         withValidator(
                 worker,
                 plugins,
                 validator -> connectors.forEach((name, config) -> {
-                    List<String> errors = problems(name, () -> validator.validate(config)).stream()
+                    List<Problem> problems = problems(name, () -> validator.validate(config));
+                    List<String> errors = problems.stream()
                             .filter(problem -> problem.judged(true).blocks())
                             .map(Problem::message)
                             .toList();
@@ -48,7 +52,10 @@ public final class ConnectorCheck {
                         throw RequestRefusedException.badRequest(
                                 "connector " + name + ": " + String.join("; ", errors));
                     }
+                    warnings.addAll(problems);
                 }));
+        warnings.removeIf(warning -> warning.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
+        return warnings;
     }
 
     /**

@@ -125,7 +125,8 @@ public final class PipelineRun implements AutoCloseable {
             JobHost jobHost = new JobHost(pipeline.name(), classes.ofJobs(pipeline.classPath()));
             part.jobs().forEach(jobHost::check);
             Plugins plugins = classes.plugins(worker);
-            ConnectorCheck.requireValid(worker, plugins, part.connectors());
+            ConnectorCheck.requireValid(worker, plugins, part.connectors())
+                    .forEach(warning -> console.line("warning: " + warning.connector() + ": " + warning.message()));
             report = deploy(part, () -> server.start(plugins), jobHost, data, untilDone, startedMs);
         }
         // The sink has released an embedded database by now.

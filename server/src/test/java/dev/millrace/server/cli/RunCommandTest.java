@@ -82,6 +82,7 @@ class RunCommandTest {
                     %s
                     topics.regex: shop_.*
                     tasks.max: 2
+                    internal.key.converter: JsonConverter
                     errors.tolerance: all
                     errors.deadletterqueue.topic.name: bad
                     transforms: drop
@@ -100,6 +101,7 @@ class RunCommandTest {
                         "  read: 12 records read, 12 written, 0 filtered, 0 set aside",
                         "  write: 6 records written, 12 read, 4 filtered, 2 set aside",
                         "      warning: The clock is wrong: check db.timezone");
+        assertThat(out + "" + err).containsOnlyOnce("warning: write: internal.key.converter is ignored");
 
         assertThat(run(pipeline, "--output=json")).as("%s", err).isZero();
         JsonNode again = new ObjectMapper().readTree(out.toString());
