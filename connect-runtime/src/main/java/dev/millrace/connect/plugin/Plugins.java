@@ -270,7 +270,8 @@ public final class Plugins implements Closeable {
     }
 
     /** Returns the plugin for a class name or alias; null if there is none. */
-    public @Nullable Plugin find(PluginType type, String name) {
+    public @Nullable Plugin find(PluginType type, String typed) {
+        String name = typed.strip();
         Map<String, Plugin> plugins = Objects.requireNonNull(byClassName.get(type));
         Plugin plugin = plugins.get(name);
         if (plugin == null) {

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.connect.worker.definition.OwnSettings;
 import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.definition.SettingAnswers;
@@ -123,7 +124,8 @@ final class ConfigValidator {
     }
 
     private ConfigValidation validate(Plugin plugin, Map<String, String> withNulls, boolean pluginChecks) {
-        Map<String, String> config = new LinkedHashMap<>(withNulls);
+        Map<String, String> config =
+                new LinkedHashMap<>(plugin.isStandIn() ? FormerSettings.renamed(withNulls) : withNulls);
         config.values().removeIf(Objects::isNull);
         Connector connector = plugin.newInstance(Connector.class);
         ConfigDef common = ConnectorDefinition.of(

@@ -12,6 +12,7 @@ import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.FormerSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -208,7 +209,8 @@ public final class ConfiguredPlugins {
         return settings;
     }
 
-    public <R extends ConnectRecord<R>> Transformations<R> transformations(Map<String, String> connectorConfig) {
+    public <R extends ConnectRecord<R>> Transformations<R> transformations(Map<String, String> typed) {
+        Map<String, String> connectorConfig = namesStandIn(typed) ? FormerSettings.renamed(typed) : typed;
         List<Transformations.Link<R>> links = new ArrayList<>();
         for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
             Map<String, String> own =
@@ -223,6 +225,14 @@ public final class ConfiguredPlugins {
                     transformation, condition, negate, PluginProxy.classOf(transformation)));
         }
         return new Transformations<>(links);
+    }
+
+    /** The config of a stand-in may come from an older Kafka Connect. Tests of transformations have no connector. */
+    private boolean namesStandIn(Map<String, String> connectorConfig) {
+        String name = connectorConfig.getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");
+        return PluginType.CONNECTORS.stream()
+                .map(type -> plugins.find(type, name))
+                .anyMatch(plugin -> plugin != null && plugin.isStandIn());
     }
 
     @SuppressWarnings("unchecked") // A transformation of one kind of record accepts all kinds.

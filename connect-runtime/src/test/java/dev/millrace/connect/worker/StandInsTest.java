@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,23 @@ class StandInsTest {
         config.putAll(Map.of("connector.class", MemorySinkConnector.class.getName(), "memory", "m"));
 
         assertThat(validate(own).warnings().get("connector.class")).startsWith(THEIR_CONVERTER + " is not installed");
+    }
+
+    @Test
+    void replace_field_takes_the_former_names_of_its_settings() throws IOException {
+        config.putAll(Map.of(
+                "transforms", "drop",
+                "transforms.drop.type", " org.apache.kafka.connect.transforms.ReplaceField$Value",
+                "transforms.drop.blacklist", "card"));
+        assertThat(validate(own).warnings()).containsOnlyKeys("connector.class");
+        try (Plugins plugins = discover(own)) {
+            var order = new SinkRecord("t", 0, null, null, null, Map.of("id", 1, "card", "4711"), 0);
+            SinkRecord dropped = new ConfiguredPlugins(WorkerConfig.of(worker), plugins)
+                    .<SinkRecord>transformations(config)
+                    .apply(order);
+
+            assertThat(dropped.value()).isEqualTo(Map.of("id", 1));
+        }
     }
 
     @Test
