@@ -101,8 +101,7 @@ public class CsvSourceTask extends SourceTask {
     }
 
     /** Has the next poll move or delete files: Connect may have one thread to commit the offsets of all tasks. */
-    @Override
-    public void commit() {
+    void onOffsetsCommitted() {
         offsetsCommitted.set(true);
     }
 

@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads files that are moved or deleted once all their records are written. */
 public final class FileMovingTask extends CsvSourceTask {
 
+    @Override
+    public void commit() {
+        onOffsetsCommitted();
+    }
+
     /**
      * Notes that a record needs no more care.
      *
