@@ -42,8 +42,17 @@ import org.apache.kafka.connect.errors.ConnectException;
  */
 public final class Clients {
 
-    /** The batch size of producers in bytes. Large enough that a task at full speed does not wait for round trips. */
+    /**
+     * The batch size of producers in bytes. Large enough that a task at full speed does not wait for round trips. Each
+     * partition takes a whole batch of the producer's buffer, which then lasts for 256 of them.
+     */
     private static final int BATCH_BYTES = 128 * 1024;
+
+    /** Lets the system size a socket's buffer. Kafka's fixed sizes split a batch or a fetch into many reads and writes. */
+    private static final int SYSTEM_BUFFER = -1;
+
+    /** Kafka's 50 MB would let ten sink tasks with a backlog in many partitions fill the default heap. */
+    private static final int SINK_FETCH_BYTES_MAX = 8 * 1024 * 1024;
 
     /** Unlimited, as in Kafka Connect: an unavailable broker delays records, but fails no task and loses nothing. */
     private static final int DELIVERY_TIMEOUT_MS = Integer.MAX_VALUE;
@@ -209,7 +218,19 @@ public final class Clients {
     }
 
     Map<String, Object> sourceProducerSettings(Owner owner) {
-        return producerSettings(owner, "connector-producer-" + owner.task(), Map.of());
+        return producerSettings(owner, "connector-producer-" + owner.task(), compression(owner));
+    }
+
+    /**
+     * Compresses the records of a source that names Millrace's Avro converter. Other sources, and configs with Confluent's
+     * class name, may have readers without the codec.
+     */
+    private Map<String, Object> compression(Owner owner) {
+        String converter =
+                Objects.requireNonNullElse(owner.config().get(WorkerConfig.VALUE_CONVERTER), config.valueConverter());
+        return converter.trim().equals(DefaultRegistry.AVRO_CONVERTER)
+                ? Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4")
+                : Map.of();
     }
 
     /**
@@ -218,7 +239,7 @@ public final class Clients {
      * @param transactionTimeoutMs the default, which the connector may override
      */
     Map<String, Object> transactionalProducerSettings(Owner owner, int transactionTimeoutMs) {
-        Map<String, Object> standard = new HashMap<>();
+        Map<String, Object> standard = new HashMap<>(compression(owner));
         standard.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, transactionTimeoutMs);
         standard.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(config.groupId(), owner.task()));
         return producerSettings(owner, "connector-producer-" + owner.task(), standard);
@@ -246,6 +267,7 @@ public final class Clients {
         // retried for ever.
         settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
         settings.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
+        settings.put(ProducerConfig.SEND_BUFFER_CONFIG, SYSTEM_BUFFER);
         settings.put(ProducerConfig.CLIENT_ID_CONFIG, clientId);
         settings.putAll(standard);
         settings.putAll(config.producerSettings(
@@ -280,6 +302,8 @@ public final class Clients {
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, sinkGroup(owner.task().connector(), owner.config()));
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "connector-consumer-" + owner.task());
+        settings.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, SYSTEM_BUFFER);
+        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, SINK_FETCH_BYTES_MAX);
         if (config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED) {
             // A killed source leaves records of an aborted transaction, and writes them again.
             settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");

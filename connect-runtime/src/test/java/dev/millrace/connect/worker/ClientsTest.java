@@ -85,7 +85,57 @@ class ClientsTest {
     }
 
     @Nested
+    class Compression {
+
+        private void assertCodec(String codec) {
+            assertThat(clients().sourceProducerSettings(owner()).get("compression.type"))
+                    .isEqualTo(codec);
+            assertThat(clients().transactionalProducerSettings(owner(), 60_000).get("compression.type"))
+                    .isEqualTo(codec);
+        }
+
+        @Test
+        void is_off_by_default() {
+            assertCodec(null);
+        }
+
+        @Test
+        void is_on_for_millraces_avro_converter() {
+            connector.put("value.converter", DefaultRegistry.AVRO_CONVERTER);
+
+            assertCodec("lz4");
+        }
+
+        @Test
+        void follows_the_workers_converter_unless_the_connector_names_another() {
+            worker.put("value.converter", DefaultRegistry.AVRO_CONVERTER);
+            assertCodec("lz4");
+
+            connector.put("value.converter", "io.confluent.connect.avro.AvroConverter");
+            assertCodec(null);
+        }
+
+        @Test
+        void is_the_users_choice() {
+            connector.put("value.converter", DefaultRegistry.AVRO_CONVERTER);
+            worker.put("producer.compression.type", "none");
+            assertCodec("none");
+
+            connector.put("producer.override.compression.type", "zstd");
+            assertCodec("zstd");
+        }
+    }
+
+    @Nested
     class Sinks {
+
+        @Test
+        void fetch_a_bounded_amount_unless_the_user_sets_another() {
+            assertThat(sinkSetting("fetch.max.bytes")).isEqualTo(8 << 20);
+
+            worker.put("consumer.fetch.max.bytes", "50000000");
+            assertThat(sinkSetting("fetch.max.bytes")).isEqualTo("50000000");
+        }
 
         @Test
         void read_committed_records_only_where_sources_write_in_transactions() {
