@@ -49,8 +49,8 @@ class BrokerService {
 
     /** Returns the addresses of the broker, or of the configured cluster. */
     String bootstrapServers() {
-        // A worker can't use the listener of a controller.
-        if (broker != null && (settings.has(Role.BROKER) || !settings.has(Role.CONNECT))) {
+        // A worker or registry can't use the listener of a controller.
+        if (broker != null && (settings.has(Role.BROKER) || !settings.has(Role.SCHEMAS))) {
             return broker.bootstrapServers();
         }
         String elsewhere = settings.bootstrapServers();

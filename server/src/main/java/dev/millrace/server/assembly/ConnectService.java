@@ -37,6 +37,7 @@ class ConnectService {
     private final BrokerService broker;
     private @Nullable ConnectWorker worker;
     private @Nullable HttpListener listener;
+    private @Nullable String schemaRegistryUrl;
     private @Nullable Plugins sharedPlugins;
     private boolean started;
     private volatile boolean stopped;
@@ -47,9 +48,10 @@ class ConnectService {
         this.broker = broker;
     }
 
-    /** Receives the address of the REST API before the start. It gives the worker its id. */
-    void onBound(HttpListener bound) {
+    /** Receives addresses before the start: that of the REST API, which gives the worker its id, and the schema registry's. */
+    void onBound(HttpListener bound, String registryUrl) {
         listener = bound;
+        schemaRegistryUrl = registryUrl;
     }
 
     /** Receives, before the start, the plugins that the process has loaded already. */
@@ -65,6 +67,7 @@ class ConnectService {
         Map<String, String> connect = workerSettings(settings, broker.bootstrapServers());
         connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
         connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
+        connect.put(WorkerConfig.SCHEMA_REGISTRY_URL, requireNonNull(schemaRegistryUrl));
         WorkerConfig workerConfig = WorkerConfig.of(connect);
         worker = new ConnectWorker(workerConfig, sharedPlugins);
         if (mayHavePeers() || broker.hasTopic(workerConfig.configTopic().name())) {

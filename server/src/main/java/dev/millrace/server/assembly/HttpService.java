@@ -1,67 +1,121 @@
 package dev.millrace.server.assembly;
 
+import static java.util.Objects.requireNonNullElseGet;
+
 import dev.millrace.connect.rest.ConnectResources;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.http.HttpServer;
+import dev.millrace.server.http.RegistryRoutes;
+import dev.millrace.server.http.RestRoutes;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
-/** Serves HTTP if the process has a role that needs it. */
+/** Serves HTTP if the process has a role that needs it: the worker's REST API, and the schema registry. */
 @Singleton
 class HttpService {
 
     private final ServerConfig settings;
+    private final RegistrySettings schemas;
+    private final BrokerService broker;
     private final ConnectService connect;
     private final String listeners;
-    private @Nullable HttpServer http;
+    /** Holds back the registry's requests until the broker has started. */
+    private final CompletableFuture<String> bootstrapServers = new CompletableFuture<>();
+    /** That of {@value ServerConfig#HTTP_LISTENERS} is the first. */
+    private final List<HttpServer> servers = new ArrayList<>();
+
+    private @Nullable RestRoutes rest;
+    private @Nullable RegistryRoutes registry;
 
     @Inject
     HttpService(
             ServerConfig settings,
+            BrokerService broker,
             ConnectService connect,
             @ConfigProperty(name = ServerConfig.HTTP_LISTENERS) String listeners) {
         this.settings = settings;
+        this.schemas = RegistrySettings.of(settings);
+        this.broker = broker;
         this.connect = connect;
         this.listeners = listeners;
     }
 
     void bind(@Observes @Priority(Starting.HTTP_BINDS) Starting starting) {
-        if (settings.has(Role.CONNECT)) {
-            HttpListener listener = HttpListener.parse(listeners);
-            http = HttpServer.bind(listener, AllowedHosts.of(settings, listener));
-            connect.onBound(HttpListener.parse(http.address()));
+        if (!settings.has(Role.SCHEMAS)) {
+            return;
         }
+        rest = new RestRoutes();
+        registry = new RegistryRoutes(schemas, this::registryClientSettings);
+        HttpListener listener = HttpListener.parse(listeners);
+        HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), rest, registry);
+        servers.add(http);
+        HttpListener further = schemas.listener();
+        if (further != null) {
+            servers.add(HttpServer.bind(further, AllowedHosts.of(settings, further), registry));
+        }
+        connect.onBound(
+                HttpListener.parse(http.address()), requireNonNullElseGet(schemas.foreignUrl(), http::localUrl));
+    }
+
+    /** The registry uses the worker's cluster and security settings, also in a process without a worker. */
+    private Map<String, Object> registryClientSettings() {
+        return ConnectService.workerConfig(settings, bootstrapServers.join())
+                .storageClientSettings(AdminClientConfig.configNames());
     }
 
     void serve(@Observes @Priority(Starting.HTTP_SERVES) Starting starting) {
-        if (http == null) {
+        if (rest == null) {
             return;
         }
+        bootstrapServers.complete(broker.bootstrapServers());
         Set<Object> resources = new HashSet<>();
         if (connect.isHere()) {
             resources.addAll(ConnectResources.of(connect.unstarted()));
             resources.add(new StartOnFirstRequest(connect));
         }
-        http.serve(resources);
+        rest.serve(resources);
     }
 
     Optional<String> address() {
-        return Optional.ofNullable(http).map(HttpServer::address);
+        return servers.stream().findFirst().map(HttpServer::address);
+    }
+
+    Optional<String> schemasAddress() {
+        return servers.stream().skip(1).findFirst().map(HttpServer::address);
+    }
+
+    Optional<String> schemaRegistryUrl() {
+        return Optional.ofNullable(schemas.foreignUrl())
+                .or(() -> servers.stream().findFirst().map(HttpServer::localUrl));
+    }
+
+    void stopRest(@Observes @Priority(Stopping.REST) Stopping stopping) {
+        if (rest != null) {
+            rest.close();
+        }
     }
 
     void stop(@Observes @Priority(Stopping.HTTP) Stopping stopping) {
-        if (http != null) {
-            http.close();
+        bootstrapServers.cancel(false); // Releases waiting requests.
+        servers.forEach(HttpServer::close);
+        if (registry != null) {
+            registry.close();
         }
     }
 }

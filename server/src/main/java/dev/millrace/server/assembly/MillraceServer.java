@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import io.smallrye.config.SmallRyeConfigProviderResolver;
@@ -107,6 +108,7 @@ public final class MillraceServer implements AutoCloseable {
             }
         }
         HttpListener.parse(settings.httpListeners());
+        RegistrySettings.of(settings);
     }
 
     /** Returns the settings of the Connect worker of such a server. */
@@ -138,6 +140,19 @@ public final class MillraceServer implements AutoCloseable {
     /** Returns {@code http://host:port}; empty when no role needs HTTP. */
     public Optional<String> httpAddress() {
         return container.select(HttpService.class).get().address();
+    }
+
+    /** Returns {@code http://host:port} of {@value ServerConfig#SCHEMAS_LISTENERS}; empty without that setting. */
+    public Optional<String> schemasAddress() {
+        return container.select(HttpService.class).get().schemasAddress();
+    }
+
+    /**
+     * Returns the schema registry for connectors and jobs: {@value ServerConfig#SCHEMA_REGISTRY_URL}, or else an address by
+     * which this process can call its own. Empty when it has neither.
+     */
+    public Optional<String> schemaRegistryUrl() {
+        return container.select(HttpService.class).get().schemaRegistryUrl();
     }
 
     /** Returns the Connect worker, and starts it if necessary. */

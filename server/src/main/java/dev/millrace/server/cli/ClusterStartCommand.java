@@ -30,7 +30,11 @@ final class ClusterStartCommand extends ClusterCommand {
                         .desc("The number of nodes of a new cluster. Default: 3.")
                         .get())
                 .addOption(Command.valued(
-                        "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."));
+                        "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."))
+                .addOption(Command.valued(
+                        "schemas-port",
+                        "PORT",
+                        "Runs the schema registry on each node of a new cluster, from this port on, such as 8081."));
     }
 
     @Override
@@ -42,6 +46,7 @@ final class ClusterStartCommand extends ClusterCommand {
                 .start(
                         launcher,
                         invocation.number("nodes", 1).orElse(null),
-                        invocation.number("base-port", 1).orElse(null));
+                        invocation.number("base-port", 1).orElse(null),
+                        invocation.number("schemas-port", 1).orElse(null));
     }
 }

@@ -78,6 +78,7 @@ final class ServerCommand implements Command {
         boolean controllerOnly = settings.roles().equals(Set.of(Role.CONTROLLER));
         return "millrace ready: " + (controllerOnly ? "controller " : "bootstrap ") + server.bootstrapServers()
                 + server.httpAddress().map(address -> ", http " + address).orElse("")
+                + server.schemasAddress().map(address -> ", schemas " + address).orElse("")
                 + sinceLaunch();
     }
 

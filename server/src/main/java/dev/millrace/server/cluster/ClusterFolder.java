@@ -26,9 +26,11 @@ record ClusterFolder(Path path) {
         var stored = new Properties();
         try {
             stored.load(new StringReader(Files.readString(file)));
+            String schemasPort = stored.getProperty("schemas.port");
             return Optional.of(new ClusterLayout(
                     Integer.parseInt(stored.getProperty("nodes", "")),
-                    Integer.parseInt(stored.getProperty("base.port", ""))));
+                    Integer.parseInt(stored.getProperty("base.port", "")),
+                    schemasPort == null ? null : Integer.valueOf(schemasPort)));
         } catch (IllegalArgumentException e) {
             throw new UserError(file + " is damaged: expected the lines nodes=NUMBER and base.port=PORT", e);
         }
@@ -52,8 +54,10 @@ record ClusterFolder(Path path) {
 
     void store(ClusterLayout layout) throws IOException {
         if (layout().isEmpty()) {
+            String schemas = layout.schemasPort() == null ? "" : "schemas.port=" + layout.schemasPort() + "\n";
             Files.writeString(
-                    path.resolve(LAYOUT), "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n");
+                    path.resolve(LAYOUT),
+                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + schemas);
         }
     }
 

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,17 +35,19 @@ public final class LocalCluster {
      *
      * @param nodes null for the number of the existing cluster, or the default
      * @param basePort null for the port of the existing cluster, or the default
+     * @param schemasPort null for the port of the existing cluster, or no schema registry
      */
-    public Report start(Path launcher, @Nullable Integer nodes, @Nullable Integer basePort)
+    public Report start(
+            Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
             throws IOException, InterruptedException {
         if (folder.layout().isEmpty()) {
             // The lock creates the folder, and a refused start must leave none.
             folder.requireUnused();
-            startable(layout(nodes, basePort));
+            startable(layout(nodes, basePort, schemasPort));
         }
         Closeable lock = folder.lock();
         try (lock) {
-            ClusterLayout layout = layout(nodes, basePort);
+            ClusterLayout layout = layout(nodes, basePort, schemasPort);
             List<LocalNode> stopped = startable(layout);
             folder.store(layout);
             for (LocalNode node : stopped) {
@@ -56,11 +59,18 @@ public final class LocalCluster {
         }
     }
 
-    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort) throws IOException {
+    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
+            throws IOException {
         Optional<ClusterLayout> stored = folder.layout();
         ClusterLayout known = stored.orElse(ClusterLayout.DEFAULT);
         var wanted = new ClusterLayout(
-                nodes == null ? known.nodes() : nodes, basePort == null ? known.basePort() : basePort);
+                nodes == null ? known.nodes() : nodes,
+                basePort == null ? known.basePort() : basePort,
+                schemasPort == null ? known.schemasPort() : schemasPort);
+        if (stored.isPresent() && !Objects.equals(wanted.schemasPort(), known.schemasPort())) {
+            throw new UserError("--schemas-port is for a new cluster: in the server.properties of each node in "
+                    + folder.path() + ", add schemas to process.roles and set http.listeners");
+        }
         if (stored.isPresent() && !wanted.equals(known)) {
             throw new UserError("the cluster in " + folder.path() + " has -n " + known.nodes() + " and --base-port "
                     + known.basePort() + ": keep them, or name another folder with --data");
@@ -73,20 +83,21 @@ public final class LocalCluster {
         List<LocalNode> stopped = new ArrayList<>();
         for (int id : layout.ids()) {
             if (folder.node(id).process().isEmpty()) {
-                layout.ports(id).forEach(port -> requireFree(id, port));
+                layout.ports(id).forEach(port -> requireFree(id, port, "--base-port"));
+                layout.schemasPort(id).ifPresent(port -> requireFree(id, port, "--schemas-port"));
                 stopped.add(folder.node(id));
             }
         }
         return stopped;
     }
 
-    private static void requireFree(int id, int port) {
+    private static void requireFree(int id, int port, String option) {
         try (var socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         } catch (IOException e) {
             throw new UserError(
                     "port " + port + " of node " + id + " can't be used (" + e.getMessage()
-                            + "): free it, or give a new cluster another --base-port",
+                            + "): free it, or give a new cluster another " + option,
                     e);
         }
     }
@@ -152,6 +163,7 @@ public final class LocalCluster {
                     node.process().map(ProcessHandle::pid).orElse(null),
                     node.log().toString()));
         }
-        return new LocalReport(folder.path().toString(), layout.bootstrapServers(), members);
+        return new LocalReport(
+                folder.path().toString(), layout.bootstrapServers(), layout.schemaRegistryUrls(), members);
     }
 }

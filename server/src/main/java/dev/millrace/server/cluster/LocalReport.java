@@ -1,11 +1,21 @@
 package dev.millrace.server.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.server.TextTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of a cluster on this machine. */
-record LocalReport(String data, String bootstrapServers, List<Member> nodes) implements Report {
+/**
+ * The processes of a cluster on this machine.
+ *
+ * @param schemaRegistryUrl null for a cluster without a schema registry
+ */
+record LocalReport(
+        String data,
+        String bootstrapServers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaRegistryUrl,
+        List<Member> nodes)
+        implements Report {
 
     /** @param pid null for a stopped node */
     record Member(int id, String address, @Nullable Long pid, String log) {}
@@ -24,7 +34,9 @@ record LocalReport(String data, String bootstrapServers, List<Member> nodes) imp
                     node.pid() == null ? "stopped" : node.pid().toString(),
                     node.log()));
         }
-        return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers)
+        String registry = schemaRegistryUrl == null ? "" : "\nschema registry " + schemaRegistryUrl;
+        return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers
+                        + registry)
                 .lines()
                 .toList();
     }

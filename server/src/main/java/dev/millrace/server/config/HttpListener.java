@@ -6,8 +6,12 @@ import java.net.UnknownHostException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The address for HTTP, the value of {@value ServerConfig#HTTP_LISTENERS}. Port 0 means any free port. */
-public record HttpListener(String host, int port) {
+/**
+ * An address for HTTP. Port 0 means any free port.
+ *
+ * @param setting the key that has this value
+ */
+public record HttpListener(String setting, String host, int port) {
 
     /** Replaces java.net.URI, which refuses underscores in host names. Containers often have them. */
     private static final Pattern LISTENER =
@@ -15,15 +19,22 @@ public record HttpListener(String host, int port) {
 
     private static final int PORT_MAX = 65_535;
 
+    public HttpListener(String host, int port) {
+        this(ServerConfig.HTTP_LISTENERS, host, port);
+    }
+
     public static HttpListener parse(String listener) {
+        return parse(ServerConfig.HTTP_LISTENERS, listener);
+    }
+
+    static HttpListener parse(String setting, String listener) {
         Matcher parts = LISTENER.matcher(listener.strip());
         if (!parts.matches() || Integer.parseInt(parts.group("port")) > PORT_MAX) {
-            throw new UserError(
-                    ServerConfig.HTTP_LISTENERS + ": '" + listener + "' is not of the form http://HOST:PORT");
+            throw new UserError(setting + ": '" + listener + "' is not of the form http://HOST:PORT");
         }
         String host = parts.group("host");
         // An empty host means all addresses, as in Kafka.
-        return new HttpListener(host.isEmpty() ? "0.0.0.0" : host, Integer.parseInt(parts.group("port")));
+        return new HttpListener(setting, host.isEmpty() ? "0.0.0.0" : host, Integer.parseInt(parts.group("port")));
     }
 
     /**
@@ -35,8 +46,7 @@ public record HttpListener(String host, int port) {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            throw new UserError(
-                    ServerConfig.HTTP_LISTENERS + ": no address is known for " + host + ": correct the host name", e);
+            throw new UserError(setting + ": no address is known for " + host + ": correct the host name", e);
         }
     }
 }

@@ -5,14 +5,17 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The roles of a process in process.roles: Kafka's two, and the Connect worker. */
+/** The roles of a process in process.roles: Kafka's two, the Connect worker, and the schema registry. */
 public enum Role {
     BROKER,
     CONTROLLER,
-    CONNECT;
+    /** The Connect worker, and the schema registry with it. */
+    CONNECT,
+    /** The schema registry. */
+    SCHEMAS;
 
     /** A value of process.roles that stands for no part of the process. Settings files of version 0.1 contain it. */
-    public static final String NO_PART = "console";
+    private static final String NO_PART = "console";
 
     static Set<Role> parse(String roles) {
         var parsed = EnumSet.noneOf(Role.class);
@@ -27,7 +30,10 @@ public enum Role {
             }
         }
         if (isEmpty) {
-            throw new UserError("process.roles is empty: name at least one of broker, controller, connect");
+            throw new UserError("process.roles is empty: name at least one of broker, controller, connect, schemas");
+        }
+        if (parsed.contains(CONNECT)) {
+            parsed.add(SCHEMAS);
         }
         return parsed;
     }
@@ -36,7 +42,7 @@ public enum Role {
         try {
             return valueOf(name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw new UserError("process.roles: '" + name + "' is none of broker, controller, connect", e);
+            throw new UserError("process.roles: '" + name + "' is none of broker, controller, connect, schemas", e);
         }
     }
 }

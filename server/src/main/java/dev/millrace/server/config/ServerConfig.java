@@ -24,11 +24,20 @@ public final class ServerConfig {
     /** Further host names by which HTTP clients, and web pages of which, may call this process. */
     public static final String HTTP_ALLOWED_HOSTS = "http.allowed.hosts";
 
-    /** Kafka's own key, with the additional role {@code connect}. */
+    /** Kafka's own key, with the additional roles {@code connect} and {@code schemas}. */
     public static final String PROCESS_ROLES = "process.roles";
 
-    /** The cluster of the Connect worker, for a process without a broker. */
+    /** The cluster of the Connect worker and the schema registry, for a process without a broker. */
     public static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
+
+    /** Someone else's schema registry, which takes the place of the process's own. */
+    public static final String SCHEMA_REGISTRY_URL = "schema.registry.url";
+
+    /** The topic of the process's own schema registry. */
+    public static final String SCHEMAS_TOPIC = "schemas.topic";
+
+    /** A further address that serves the schema registry alone. */
+    public static final String SCHEMAS_LISTENERS = "schemas.listeners";
 
     /** The prefix of settings for the Connect worker. */
     public static final String CONNECT_PREFIX = "connect.";
@@ -39,31 +48,55 @@ public final class ServerConfig {
                     ConfigDef.Type.LIST,
                     "broker,controller,connect",
                     ConfigDef.Importance.HIGH,
-                    "Parts of the process: `broker`, `controller`, and `connect` for connectors and their REST API."
-                            + " In a cluster the default is `broker,controller`.")
+                    "Parts of the process: `broker`, `controller`, `connect` for connectors, their REST API and the"
+                            + " schema registry, and `schemas` for the registry alone. In a cluster the default is `broker,controller`.")
             .define(
                     BOOTSTRAP_SERVERS,
                     ConfigDef.Type.LIST,
                     null,
                     ConfigDef.Importance.HIGH,
-                    "Addresses of the cluster that connectors work on, for a process without a broker.")
+                    "Addresses of the cluster that connectors and the schema registry work on, for a process without a broker.")
             .define(
                     HTTP_LISTENERS,
                     ConfigDef.Type.STRING,
                     "http://127.0.0.1:8083",
                     ConfigDef.Importance.HIGH,
-                    "Address of the REST API.")
+                    "Address of the REST API and the schema registry.")
             .define(
                     HTTP_ALLOWED_HOSTS,
                     ConfigDef.Type.LIST,
                     "",
                     ConfigDef.Importance.MEDIUM,
                     "Further host names by which clients may call the REST API, and whose web pages may use it;"
-                            + " `*` for all.");
+                            + " `*` for all.")
+            .define(
+                    SCHEMA_REGISTRY_URL,
+                    ConfigDef.Type.STRING,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "Address of another schema registry for connectors and jobs. It turns off the process's own.")
+            .define(
+                    SCHEMAS_TOPIC,
+                    ConfigDef.Type.STRING,
+                    "_schemas",
+                    ConfigDef.Importance.MEDIUM,
+                    "Topic that stores the schemas.")
+            .define(
+                    SCHEMAS_LISTENERS,
+                    ConfigDef.Type.STRING,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "A further address that serves only the schema registry, such as `http://0.0.0.0:8081`.");
 
     private static final Map<String, String> DEFAULTS = defaults();
 
-    private static final Set<String> NOT_OF_THE_BROKER = Set.of(HTTP_LISTENERS, HTTP_ALLOWED_HOSTS, BOOTSTRAP_SERVERS);
+    private static final Set<String> NOT_OF_THE_BROKER = Set.of(
+            HTTP_LISTENERS,
+            HTTP_ALLOWED_HOSTS,
+            BOOTSTRAP_SERVERS,
+            SCHEMA_REGISTRY_URL,
+            SCHEMAS_TOPIC,
+            SCHEMAS_LISTENERS);
 
     /**
      * Defaults without a settings file. Such a server is a single developer's, whose consumer groups need not wait for more
@@ -199,7 +232,8 @@ public final class ServerConfig {
         return source;
     }
 
-    private String raw(String key) {
+    /** Returns the value as it was typed; empty for none. */
+    String raw(String key) {
         String value = source.getConfigValue(key).getValue();
         return value == null ? "" : value;
     }

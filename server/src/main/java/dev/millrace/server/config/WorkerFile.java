@@ -20,7 +20,10 @@ final class WorkerFile {
         file.forEach((key, value) -> {
             switch (key) {
                 case "listeners" -> settings.put(ServerConfig.HTTP_LISTENERS, value.toLowerCase(Locale.ROOT));
-                case ServerConfig.BOOTSTRAP_SERVERS, ServerConfig.HTTP_ALLOWED_HOSTS -> settings.put(key, value);
+                case ServerConfig.BOOTSTRAP_SERVERS,
+                        ServerConfig.HTTP_ALLOWED_HOSTS,
+                        ServerConfig.SCHEMAS_TOPIC,
+                        ServerConfig.SCHEMAS_LISTENERS -> settings.put(key, value);
                 default -> settings.put(ServerConfig.CONNECT_PREFIX + key, value);
             }
         });

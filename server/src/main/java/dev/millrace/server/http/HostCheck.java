@@ -10,8 +10,6 @@ import io.undertow.util.StatusCodes;
 /** Refuses requests that a foreign web page makes a browser send. */
 final class HostCheck implements HttpHandler {
 
-    private static final int MISDIRECTED_REQUEST = 421;
-
     private final AllowedHosts allowed;
     private final HttpHandler next;
 
@@ -27,7 +25,7 @@ final class HostCheck implements HttpHandler {
         if (host != null && !allowed.allowsHost(host)) { // Browsers always send one; some health checks don't.
             Refusal.send(
                     exchange,
-                    MISDIRECTED_REQUEST,
+                    Refusal.MISDIRECTED_REQUEST,
                     "This server is not known as " + host + ": if that is one of its names, add it to "
                             + ServerConfig.HTTP_ALLOWED_HOSTS);
         } else if (origin != null && !allowed.allowsOrigin(origin, host == null ? "" : host)) {

@@ -3,33 +3,19 @@ package dev.millrace.server.http;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
-import dev.millrace.server.config.ServerConfig;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.handlers.RequestLimit;
 import io.undertow.server.handlers.RequestLimitingHandler;
-import io.undertow.servlet.Servlets;
-import io.undertow.servlet.api.DeploymentInfo;
-import io.undertow.servlet.api.DeploymentManager;
 import io.undertow.util.StatusCodes;
-import jakarta.servlet.ServletException;
-import jakarta.ws.rs.Path;
 import java.net.BindException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import org.jboss.resteasy.core.ResteasyDeploymentImpl;
-import org.jboss.resteasy.plugins.server.servlet.HttpServlet30Dispatcher;
-import org.jboss.resteasy.plugins.server.servlet.ResteasyContextParameters;
-import org.jboss.resteasy.spi.ResteasyDeployment;
 import org.xnio.Options;
 
-/**
- * Serves JAX-RS resources on one listener. {@link #bind} takes the address; requests wait until {@link #serve} adds the
- * resources. Thread-safe.
- */
+/** Serves routes on one listener, within the limits for clients. Thread-safe. */
 public final class HttpServer implements AutoCloseable {
 
     private static final int IO_THREADS = 1;
@@ -37,42 +23,71 @@ public final class HttpServer implements AutoCloseable {
     /** Reserved for {@value #HEALTH}, which matters most while other requests hang. */
     private static final int HEALTH_THREADS = 2;
 
+    /** Reserved for the registry, which the worker calls while it handles a REST request. */
+    private static final int REGISTRY_THREADS = 16;
+
+    /** All tasks of a cluster may ask for their schemas at once. */
+    private static final int REGISTRY_WAITING_MAX = 1024;
+
     private static final String HEALTH = "/health";
     private static final int BUFFER_BYTES = 16 << 10;
 
     private final Undertow undertow;
     private final String host;
-    private final CompletableFuture<Set<Object>> resources;
 
-    private HttpServer(Undertow undertow, String host, CompletableFuture<Set<Object>> resources) {
+    private HttpServer(Undertow undertow, String host) {
         this.undertow = undertow;
         this.host = host;
-        this.resources = resources;
     }
 
     /**
-     * Binds the address.
+     * Serves the REST API and the registry.
      *
-     * @throws UserError when it is in use
+     * @throws UserError when the address is in use
      */
-    public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts) {
-        return bind(listener, allowedHosts, HttpLimits.DEFAULT);
+    public static HttpServer bind(
+            HttpListener listener, AllowedHosts allowedHosts, RestRoutes rest, RegistryRoutes registry) {
+        return bind(listener, allowedHosts, rest, registry, HttpLimits.DEFAULT);
     }
 
-    static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, HttpLimits limits) {
-        CompletableFuture<Set<Object>> resources = new CompletableFuture<>();
-        var deployed = new DeployOnFirstRequest(() -> deploy(resources.join()));
+    static HttpServer bind(
+            HttpListener listener,
+            AllowedHosts allowedHosts,
+            RestRoutes rest,
+            RegistryRoutes registry,
+            HttpLimits limits) {
+        HttpHandler health = rest.handler();
+        HttpHandler schemas = limited(REGISTRY_THREADS, REGISTRY_WAITING_MAX, registry.handler());
+        HttpHandler others = limited(limits.runningMax(), limits.waitingMax(), rest.handler());
+        return start(listener, allowedHosts, limits, exchange -> {
+            String path = exchange.getRequestPath();
+            HttpHandler route = RegistryRoutes.includes(path) ? schemas : others;
+            (path.equals(HEALTH) ? health : route).handleRequest(exchange);
+        });
+    }
+
+    /**
+     * Serves the registry alone.
+     *
+     * @throws UserError when the address is in use
+     */
+    public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, RegistryRoutes registry) {
+        HttpHandler schemas = limited(REGISTRY_THREADS, REGISTRY_WAITING_MAX, registry.handler());
+        return start(listener, allowedHosts, HttpLimits.DEFAULT, schemas);
+    }
+
+    private static HttpServer start(
+            HttpListener listener, AllowedHosts allowedHosts, HttpLimits limits, HttpHandler routes) {
         Undertow undertow = Undertow.builder()
                 .addHttpListener(listener.port(), listener.host())
                 .setIoThreads(IO_THREADS)
-                .setWorkerThreads(limits.runningMax() + HEALTH_THREADS)
+                .setWorkerThreads(limits.runningMax() + REGISTRY_THREADS + HEALTH_THREADS)
                 .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, HEALTH_THREADS)
                 .setBufferSize(BUFFER_BYTES)
                 .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.WRITE_TIMEOUT, limits.silenceMs())
-                .setHandler(new HostCheck(
-                        allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, limited(limits, deployed))))
+                .setHandler(new HostCheck(allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, routes)))
                 .build();
         try {
             undertow.start();
@@ -80,71 +95,41 @@ public final class HttpServer implements AutoCloseable {
             if (e.getCause() instanceof BindException) {
                 throw new UserError(
                         listener.host() + ":" + listener.port() + " is in use: stop what listens there, or set "
-                                + ServerConfig.HTTP_LISTENERS + " to another address",
+                                + listener.setting() + " to another address",
                         e);
             }
             throw e;
         }
-        return new HttpServer(undertow, listener.host(), resources);
+        return new HttpServer(undertow, listener.host());
     }
 
-    private static HttpHandler limited(HttpLimits limits, HttpHandler next) {
-        var limit = new RequestLimit(limits.runningMax(), limits.waitingMax());
-        limit.setFailureHandler(exchange -> Refusal.send(
-                exchange,
+    private static HttpHandler limited(int runningMax, int waitingMax, HttpHandler next) {
+        var limit = new RequestLimit(runningMax, waitingMax);
+        limit.setFailureHandler(Refusal.always(
                 StatusCodes.SERVICE_UNAVAILABLE,
-                limits.runningMax() + " requests are being processed and " + limits.waitingMax()
-                        + " more wait: try again later"));
-        var limited = new RequestLimitingHandler(limit, next);
-        return exchange -> (exchange.getRequestPath().equals(HEALTH) ? next : limited).handleRequest(exchange);
-    }
-
-    /**
-     * Starts to answer requests.
-     *
-     * @param served instances of JAX-RS resource and provider classes
-     */
-    public void serve(Set<Object> served) {
-        resources.complete(served);
-    }
-
-    private static HttpHandler deploy(Set<Object> resources) {
-        ResteasyDeployment deployment = new ResteasyDeploymentImpl();
-        List<Object> served = resources.stream()
-                .filter(resource -> resource.getClass().isAnnotationPresent(Path.class))
-                .toList();
-        deployment.setResources(served);
-        deployment.setProviders(resources.stream()
-                .filter(resource -> !served.contains(resource))
-                .toList());
-        DeploymentInfo info = Servlets.deployment()
-                .setClassLoader(HttpServer.class.getClassLoader())
-                .setContextPath("/")
-                .setDeploymentName("millrace")
-                .addServletContextAttribute(ResteasyDeployment.class.getName(), deployment)
-                .addServlet(Servlets.servlet("rest", HttpServlet30Dispatcher.class)
-                        .setAsyncSupported(true)
-                        .setLoadOnStartup(1)
-                        .addInitParam(ResteasyContextParameters.RESTEASY_SERVLET_MAPPING_PREFIX, "/")
-                        .addMapping("/*"));
-        DeploymentManager manager = Servlets.newContainer().addDeployment(info);
-        manager.deploy();
-        try {
-            return manager.start();
-        } catch (ServletException e) {
-            throw new IllegalStateException("The REST resources could not be deployed", e);
-        }
+                runningMax + " requests are being processed and " + waitingMax + " more wait: try again later"));
+        return new RequestLimitingHandler(limit, next);
     }
 
     /** Returns {@code http://host:port} with the actual port. */
     public String address() {
-        var bound = (InetSocketAddress) undertow.getListenerInfo().get(0).getAddress();
-        return "http://" + host + ":" + bound.getPort();
+        return "http://" + host + ":" + bound().getPort();
+    }
+
+    /** Returns a URL by which this process can call the listener. It has an IP address, which the host check accepts. */
+    public String localUrl() {
+        InetAddress bound = bound().getAddress();
+        InetAddress callable = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+        String literal = callable.getHostAddress();
+        return "http://" + (callable instanceof Inet6Address ? "[" + literal + "]" : literal) + ":" + bound().getPort();
+    }
+
+    private InetSocketAddress bound() {
+        return (InetSocketAddress) undertow.getListenerInfo().get(0).getAddress();
     }
 
     @Override
     public void close() {
-        resources.cancel(false); // Releases waiting requests.
         undertow.stop();
     }
 }

@@ -3,13 +3,22 @@ package dev.millrace.server.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.rest.ErrorMapper;
+import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 
 /** Answers requests that don't reach the JAX-RS resources, with the same form of body as the resources' errors. */
 final class Refusal {
 
+    static final int MISDIRECTED_REQUEST = 421;
+
+    static final String STOPPING = "This server is stopping: try again later";
+
     private Refusal() {}
+
+    static HttpHandler always(int status, String message) {
+        return exchange -> send(exchange, status, message);
+    }
 
     static void send(HttpServerExchange exchange, int status, String message) throws JsonProcessingException {
         exchange.setStatusCode(status);

@@ -1,2 +1,2 @@
-/** Serves HTTP with RESTEasy on Undertow. */
+/** Serves HTTP with Undertow: the REST API through RESTEasy, and the schema registry. */
 package dev.millrace.server.http;

@@ -2,7 +2,6 @@ package dev.millrace.server.run;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.server.access.BrokerAccess;
-import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -55,7 +54,7 @@ final class RunServerConfig {
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
         } else {
-            settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? Role.NO_PART : "connect");
+            settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? "schemas" : "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");

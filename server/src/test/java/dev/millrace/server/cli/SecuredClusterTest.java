@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.server.RegistryCalls;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
@@ -149,6 +152,30 @@ class SecuredClusterTest {
                         "--override=connect.sasl.jaas.config=" + login(PASSWORD)))
                 .as("%s", output)
                 .isZero();
+    }
+
+    private static MillraceServer registry(String password) {
+        return MillraceServer.start(ServerConfig.of(
+                Map.of(
+                        "process.roles", "schemas",
+                        "bootstrap.servers", gate.address(),
+                        "http.listeners", "http://127.0.0.1:0",
+                        "connect.security.protocol", "SASL_PLAINTEXT",
+                        "connect.sasl.mechanism", "PLAIN",
+                        "connect.sasl.jaas.config", login(password)),
+                Map.of()));
+    }
+
+    @Test
+    void the_schema_registry_logs_in_with_the_settings_of_the_worker() throws Exception {
+        try (MillraceServer server = registry(PASSWORD)) {
+            assertThat(RegistryCalls.of(server).register("s", "S").body()).contains("\"id\":1");
+        }
+        try (MillraceServer server = registry("wrong-password")) {
+            assertThat(RegistryCalls.of(server).register("s", "S").body())
+                    .contains("TLS or SASL settings")
+                    .doesNotContain("wrong-password");
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.millrace.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.Role;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterLayoutTest {
 
@@ -20,7 +22,7 @@ class ClusterLayoutTest {
     @CsvSource({"1,1", "2,1", "3,3", "4,3", "5,5", "8,5"})
     void writes_valid_settings_with_an_odd_number_of_voters(int nodes, int voters, @TempDir Path folder)
             throws IOException {
-        var layout = new ClusterLayout(nodes, 41_000);
+        var layout = new ClusterLayout(nodes, 41_000, null);
         List<ServerConfig> all = new ArrayList<>();
         for (int id : layout.ids()) {
             all.add(ServerConfig.load(Files.writeString(folder.resolve("settings"), layout.settings(id)), List.of()));
@@ -30,5 +32,11 @@ class ClusterLayoutTest {
                 .allSatisfy(MillraceServer::check)
                 .filteredOn(node -> node.has(Role.CONTROLLER))
                 .hasSize(voters);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40_998, 41_005, 65_534})
+    void refuses_ports_for_schemas_that_are_taken_or_too_high(int port) {
+        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, port)).hasMessageStartingWith("--schemas-port " + port);
     }
 }

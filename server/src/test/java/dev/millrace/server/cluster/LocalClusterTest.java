@@ -35,7 +35,7 @@ class LocalClusterTest {
     private void start(int nodes) throws Exception {
         Path launcher = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + script + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        cluster().start(launcher, nodes, port);
+        cluster().start(launcher, nodes, port, null);
     }
 
     @AfterEach
@@ -72,6 +72,14 @@ class LocalClusterTest {
         start(1);
 
         assertThatThrownBy(() -> start(2)).hasMessageContaining("has -n 1");
+    }
+
+    @Test
+    void refuses_a_port_for_schemas_for_an_existing_cluster() throws Exception {
+        start(1);
+
+        assertThatThrownBy(() -> cluster().start(folder.resolve("launcher"), null, null, port + 2))
+                .hasMessageContainingAll("--schemas-port is for a new cluster", "process.roles");
     }
 
     @Test

@@ -81,7 +81,7 @@ class ServerConfigTest {
     void an_unknown_role_is_named() {
         assertThatThrownBy(() -> ServerConfig.of(Map.of("process.roles", "broker,worker"), Map.of()))
                 .isInstanceOf(UserError.class)
-                .hasMessage("process.roles: 'worker' is none of broker, controller, connect");
+                .hasMessage("process.roles: 'worker' is none of broker, controller, connect, schemas");
     }
 
     @Test

@@ -19,7 +19,7 @@ class WorkerFileTest {
 
         ServerConfig settings = ServerConfig.load(file, List.of());
 
-        assertThat(settings.roles()).containsExactly(Role.CONNECT);
+        assertThat(settings.roles()).containsExactly(Role.CONNECT, Role.SCHEMAS);
         assertThat(settings.httpListeners()).isEqualTo("http://:8084");
         assertThat(settings.bootstrapServers()).isEqualTo("broker:9092");
         assertThat(settings.connect())

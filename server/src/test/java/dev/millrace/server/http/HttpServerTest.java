@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
 import jakarta.ws.rs.GET;
@@ -68,9 +69,12 @@ class HttpServerTest {
 
     private HttpServer start(HttpLimits limits) {
         var listener = new HttpListener("127.0.0.1", 0);
-        var started = HttpServer.bind(listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), limits);
-        started.serve(Set.of(new Resource(begun, finish)));
-        return started;
+        var rest = new RestRoutes();
+        rest.serve(Set.of(new Resource(begun, finish)));
+        var registry =
+                new RegistryRoutes(new RegistrySettings("http://ada:secret@theirs:8081", "_schemas", null), Map::of);
+        return HttpServer.bind(
+                listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), rest, registry, limits);
     }
 
     private void restart(HttpLimits limits) {
@@ -229,6 +233,23 @@ class HttpServerTest {
                 .singleElement()
                 .asString()
                 .contains("2 requests are being processed and 1 more wait: try again later");
+    }
+
+    @Test
+    void the_registry_s_routes_answer_while_other_requests_take_all_threads() throws Exception {
+        restart(new HttpLimits(30_000, 1_000, 1, 1));
+        send("GET /long HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        begun.await();
+
+        assertThat(ask("GET /subjects", "Host: localhost")).contains("schema registry");
+    }
+
+    @Test
+    void the_registry_s_routes_name_the_registry_that_takes_their_place() throws IOException {
+        assertThat(ask("GET /schemas/ids/1", "Host: localhost"))
+                .startsWith("HTTP/1.1 421 ")
+                .contains("http://theirs:8081", "schema.registry.url")
+                .doesNotContain("secret");
     }
 
     private static boolean hasAnswer(List<Socket> clients) throws IOException {

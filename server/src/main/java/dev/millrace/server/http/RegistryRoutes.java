@@ -1,0 +1,69 @@
+package dev.millrace.server.http;
+
+import dev.millrace.schemas.registry.SchemaRegistry;
+import dev.millrace.schemas.registry.store.TopicSchemaLog;
+import dev.millrace.server.config.RegistrySettings;
+import dev.millrace.server.config.ServerConfig;
+import io.undertow.server.HttpHandler;
+import io.undertow.util.StatusCodes;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Owns the schema registry of the process. No class of it is loaded before its first request. Thread-safe. */
+public final class RegistryRoutes implements AutoCloseable {
+
+    /** Clients with a slash at the end of their URL send two. */
+    private static final Pattern PATH =
+            Pattern.compile("/+(subjects|schemas|compatibility|config|mode|associations)(/|$)");
+
+    private final RegistrySettings settings;
+    private final Supplier<Map<String, Object>> clientSettings;
+    private final HttpHandler handler = new DeployOnFirstRequest(this::open);
+    private @Nullable SchemaRegistry registry;
+    private boolean closed;
+
+    /**
+     * Creates the routes.
+     *
+     * @param clientSettings the address and the security settings of the cluster; called on the thread of a request
+     */
+    public RegistryRoutes(RegistrySettings settings, Supplier<Map<String, Object>> clientSettings) {
+        this.settings = settings;
+        this.clientSettings = clientSettings;
+    }
+
+    static boolean includes(String path) {
+        return PATH.matcher(path).lookingAt();
+    }
+
+    HttpHandler handler() {
+        return handler;
+    }
+
+    private synchronized HttpHandler open() {
+        String foreignUrl = settings.foreignUrl();
+        if (foreignUrl != null) {
+            // An id of this registry would mean another schema to the process's connectors and jobs.
+            return Refusal.always(
+                    Refusal.MISDIRECTED_REQUEST,
+                    "This server uses the schema registry at " + RegistrySettings.withoutCredentials(foreignUrl)
+                            + ": call that one, or remove " + ServerConfig.SCHEMA_REGISTRY_URL
+                            + " from this server's settings");
+        }
+        if (closed) {
+            return Refusal.always(StatusCodes.SERVICE_UNAVAILABLE, Refusal.STOPPING);
+        }
+        registry = new SchemaRegistry(TopicSchemaLog.factory(settings.topic(), clientSettings));
+        return registry.handler();
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (registry != null) {
+            registry.close();
+        }
+    }
+}
