@@ -104,8 +104,11 @@ final class HttpRegistry implements Registry {
                     case 413, 422 -> "correct the schema, or the subject's mode";
                     default -> "check that " + RegistryConfig.URL + " names a schema registry";
                 };
-        return new RegistryRefusedException("the schema registry at " + answer.from() + " refuses " + request + " ("
-                + reason(answer) + "): " + remedy);
+        return new RegistryRefusedException(
+                "the schema registry at " + answer.from() + " refuses " + request + " (" + reason(answer) + "): "
+                        + remedy,
+                null,
+                answer.status() == 409);
     }
 
     private static JsonNode json(Answer answer) {

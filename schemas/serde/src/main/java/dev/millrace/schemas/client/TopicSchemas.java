@@ -100,10 +100,17 @@ public final class TopicSchemas {
      * the schema that they were written with. The caller keeps the result.
      */
     public Schema readerSchema(String topic, Schema written) {
-        return config.getBoolean(RegistryConfig.USE_LATEST)
-                ? naming(topic, () -> latest(strategy.subject(topic, isKey, written))
-                        .schema())
-                : written;
+        return config.getBoolean(RegistryConfig.USE_LATEST) ? latestSchema(topic, written) : written;
+    }
+
+    /** Returns the subject that a schema belongs to. */
+    public String subject(String topic, Schema schema) {
+        return strategy.subject(topic, isKey, schema);
+    }
+
+    /** Returns the latest version of the subject that a schema belongs to. Asks the registry each time. */
+    public Schema latestSchema(String topic, Schema schema) {
+        return naming(topic, () -> latest(subject(topic, schema)).schema());
     }
 
     private Writing choose(String topic, Schema own) {
@@ -198,7 +205,8 @@ public final class TopicSchemas {
         try {
             return call.get();
         } catch (RegistryRefusedException e) {
-            throw new RegistryRefusedException("Topic " + topic + ": " + e.getMessage(), e.getCause());
+            throw new RegistryRefusedException(
+                    "Topic " + topic + ": " + e.getMessage(), e.getCause(), e.isIncompatible());
         } catch (RegistryUnavailableException e) {
             throw new RegistryUnavailableException("Topic " + topic + ": " + e.getMessage(), e.getCause());
         }
