@@ -58,6 +58,60 @@
           </execution>
         </executions>
       </plugin>
+      <!-- target/plugins is an entry for a plugin.path: in a folder of its own the converter and its own libraries, not what the runtime gives. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
+          <!-- The service files name all plugins, so a worker need not search the libraries at its start. -->
+          <archive>
+            <manifestEntries>
+              <Millrace-Plugin-Services>complete</Millrace-Plugin-Services>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <!-- Jars of an earlier version would be loaded too. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-plugins</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/plugins</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>plugin</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>org.apache.kafka,jakarta.ws.rs,org.slf4j,com.github.luben,at.yawk.lz4,org.xerial.snappy,org.lz4,org.jspecify</excludeGroupIds>
+              <outputDirectory>${project.build.directory}/plugins/${project.artifactId}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -1,0 +1,111 @@
+package dev.millrace.schemas.converter;
+
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.client.BadRecordException;
+import dev.millrace.schemas.client.Registry;
+import dev.millrace.schemas.client.RegistryConfig;
+import dev.millrace.schemas.client.RegistryRefusedException;
+import dev.millrace.schemas.client.RegistryUnavailableException;
+import dev.millrace.schemas.client.TopicSchemas;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.connect.components.Versioned;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.storage.Converter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts keys or values to Avro in Confluent's wire format, and back. A value comes back as it was, or a {@link
+ * DataException} names its field. A registry that is away is a {@link RetriableException}. Thread-safe once it is configured.
+ */
+@SuppressWarnings("NullAway.Init") // A plugin is configured after its construction.
+public final class AvroConverter implements Converter, Versioned {
+
+    private final Function<RegistryConfig, Registry> registries;
+    private final LongSupplier clockMs;
+
+    private String part;
+    private TopicWriters writers;
+    private TopicReaders readers;
+
+    public AvroConverter() {
+        this(RegistryConfig::registry, System::currentTimeMillis);
+    }
+
+    AvroConverter(Function<RegistryConfig, Registry> registries, LongSupplier clockMs) {
+        this.registries = registries;
+        this.clockMs = clockMs;
+    }
+
+    @Override
+    public String version() {
+        return Objects.requireNonNullElse(AvroConverter.class.getPackage().getImplementationVersion(), "dev");
+    }
+
+    @Override
+    public ConfigDef config() {
+        return AvroConverterConfig.converterDefinition();
+    }
+
+    @Override
+    public void configure(Map<String, ?> settings, boolean isKey) {
+        AvroConverterConfig config = new AvroConverterConfig(settings);
+        TopicSchemas schemas = new TopicSchemas(config, registries.apply(config), isKey);
+        part = isKey ? "key" : "value";
+        writers = new TopicWriters(
+                new Registration(schemas, clockMs), config.mapping(), config.getBoolean(RegistryConfig.AUTO_REGISTER));
+        readers = new TopicReaders(schemas, config.mapping());
+    }
+
+    @Override
+    public byte @Nullable [] fromConnectData(String topic, @Nullable Schema schema, @Nullable Object value) {
+        if (value == null) {
+            return null;
+        }
+        try {
+            return writers.write(topic, schema, value);
+        } catch (ValueException e) {
+            throw new DataException(
+                    "Topic " + topic + ": the " + part + " can't be written as Avro: " + e.getMessage());
+        } catch (RegistryRefusedException | RegistryUnavailableException e) {
+            throw registryFailure(e);
+        }
+    }
+
+    @Override
+    public SchemaAndValue toConnectData(String topic, byte @Nullable [] bytes) {
+        return toConnectData(topic, null, bytes);
+    }
+
+    @Override
+    public SchemaAndValue toConnectData(String topic, @Nullable Headers headers, byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return SchemaAndValue.NULL;
+        }
+        try {
+            return readers.read(topic, headers, bytes);
+        } catch (ValueException e) {
+            throw new DataException("Topic " + topic + ": the " + part + " can't be read as Avro: " + e.getMessage());
+        } catch (BadRecordException e) {
+            throw new DataException(e.getMessage(), e);
+        } catch (RegistryRefusedException | RegistryUnavailableException e) {
+            throw registryFailure(e);
+        }
+    }
+
+    /** Millrace's worker knows the causes by their names, and skips no record for them. */
+    private static ConnectException registryFailure(KafkaException cause) {
+        return cause instanceof RegistryUnavailableException
+                ? new RetriableException(cause.getMessage(), cause)
+                : new ConnectException(cause.getMessage(), cause);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.millrace.schemas.converter.type;
+
+import dev.millrace.connector.values.ValueException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.EncoderFactory;
+
+/** Answers the questions about Avro schemas that readers and writers share. */
+public final class AvroTypes {
+
+    private AvroTypes() {}
+
+    /** Returns the branches of a union, or else the type itself. */
+    public static List<Schema> branches(Schema type) {
+        return type.isUnion() ? type.getTypes() : List.of(type);
+    }
+
+    /** Returns the branches that the field has in records of this version. */
+    public static List<Schema> usedBranches(Schema.Field field) {
+        List<Schema> branches = branches(field.schema());
+        return field.getObjectProp(Props.USED_BRANCHES) instanceof List<?> used
+                ? branches.stream()
+                        .filter(branch -> used.contains(branch.getFullName()))
+                        .toList()
+                : branches;
+    }
+
+    /** Returns the first branch that is not null, or else the type itself. */
+    public static Schema withoutNull(Schema type) {
+        return branches(type).stream()
+                .filter(branch -> branch.getType() != Schema.Type.NULL)
+                .findFirst()
+                .orElse(type);
+    }
+
+    /** Returns the position of null among branches, or -1. */
+    public static int nullIndex(List<Schema> branches) {
+        return branches.stream().map(Schema::getType).toList().indexOf(Schema.Type.NULL);
+    }
+
+    /** Returns the name that a field has in Connect. */
+    public static String connectName(Schema.Field field) {
+        return Objects.requireNonNullElse(field.getProp(Props.FIELD_NAME), field.name());
+    }
+
+    /** Returns whether a type is an array that stands for a map with other keys than text. */
+    public static boolean isEntryList(Schema type) {
+        if (type.getType() != Schema.Type.ARRAY || type.getElementType().getType() != Schema.Type.RECORD) {
+            return false;
+        }
+        Schema entry = type.getElementType();
+        boolean hasEntryName = entry.getFullName().equals(Props.NAMESPACE + "." + Props.MAP_ENTRY)
+                && entry.getProp(Props.NAME) == null;
+        return (hasEntryName || Props.MAP_ENTRY.equals(entry.getProp(Props.INTERNAL_TYPE)))
+                && entry.getFields().stream().map(Schema.Field::name).toList().equals(List.of(Props.KEY, Props.VALUE));
+    }
+
+    /** Returns the default of a field in the binary encoding. */
+    public static byte[] encodedDefault(Schema.Field field) throws ValueException {
+        try {
+            var bytes = new ByteArrayOutputStream();
+            new GenericDatumWriter<>(field.schema())
+                    .write(
+                            GenericData.get().getDefaultValue(field),
+                            EncoderFactory.get().directBinaryEncoder(bytes, null));
+            return bytes.toByteArray();
+        } catch (IOException | AvroRuntimeException e) {
+            throw new ValueException("has a default that does not fit its type");
+        }
+    }
+}

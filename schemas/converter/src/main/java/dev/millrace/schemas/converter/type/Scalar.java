@@ -1,0 +1,250 @@
+package dev.millrace.schemas.converter.type;
+
+import static dev.millrace.schemas.converter.type.ValueWriter.as;
+import static org.apache.avro.Schema.Type.ENUM;
+import static org.apache.avro.Schema.Type.FIXED;
+
+import dev.millrace.connector.values.Conversions;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.converter.binary.Input;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** An Avro type without parts: its Connect schema, its reading and its writing. */
+@SuppressWarnings("JavaUtilDate") // Connect's logical types are java.util.Date by contract.
+public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
+
+    private static final long MS_PER_DAY = 86_400_000;
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern DURATION_TEXT = Pattern.compile("P(\\d{1,10})M(\\d{1,10})DT(\\d{1,7})\\.(\\d{3})S");
+
+    /** Returns whether a type is none of null, record, array, map and union. */
+    public static boolean isScalar(org.apache.avro.Schema avro) {
+        return switch (avro.getType()) {
+            case NULL, RECORD, ARRAY, MAP, UNION -> false;
+            default -> true;
+        };
+    }
+
+    public static Scalar of(org.apache.avro.Schema avro) throws ValueException {
+        return of(avro, ConnectSchemas.described(derived(avro), avro));
+    }
+
+    /** Returns the scalar for a Connect schema of the same type as the one that {@code avro} has. */
+    public static Scalar of(org.apache.avro.Schema avro, Schema schema) throws ValueException {
+        LogicalType logical = LogicalType.of(schema);
+        if (logical == LogicalType.CONNECT_DECIMAL) {
+            return Decimals.scaled(avro, schema);
+        }
+        if (logical == LogicalType.VARIABLE_SCALE_DECIMAL) {
+            return Decimals.big(schema);
+        }
+        if (logical == LogicalType.CONNECT_DATE) {
+            return date(schema);
+        }
+        if (logical == LogicalType.CONNECT_TIME) {
+            return new Scalar(
+                    schema,
+                    (in, own) -> new Date(timeOfDay(in.readInt())),
+                    (value, out) ->
+                            out.writeLong(timeOfDay(as(Date.class, value).getTime())));
+        }
+        if (logical == LogicalType.CONNECT_TIMESTAMP) {
+            return new Scalar(
+                    schema,
+                    (in, own) -> new Date(in.readLong()),
+                    (value, out) -> out.writeLong(as(Date.class, value).getTime()));
+        }
+        if (avro.getType() == ENUM) {
+            return symbol(avro, schema);
+        }
+        if (avro.getType() != FIXED) {
+            return primitive(schema);
+        }
+        if (schema.type() == Schema.Type.BYTES) {
+            return fixed(avro.getFixedSize(), schema);
+        }
+        return StandardType.of(avro) == StandardType.DURATION ? duration(schema) : uuid(schema);
+    }
+
+    private static Schema derived(org.apache.avro.Schema avro) {
+        StandardType standard = StandardType.of(avro);
+        if (standard != null) {
+            return standard.schema();
+        }
+        return switch (avro.getType()) {
+            case BOOLEAN -> Schema.BOOLEAN_SCHEMA;
+            case INT ->
+                switch (String.valueOf(avro.getProp(Props.TYPE))) {
+                    case "int8" -> Schema.INT8_SCHEMA;
+                    case "int16" -> Schema.INT16_SCHEMA;
+                    default -> Schema.INT32_SCHEMA;
+                };
+            case LONG -> Schema.INT64_SCHEMA;
+            case FLOAT -> Schema.FLOAT32_SCHEMA;
+            case DOUBLE -> Schema.FLOAT64_SCHEMA;
+            case STRING -> Schema.STRING_SCHEMA;
+            case ENUM -> enumeration(avro);
+            case BYTES -> Decimals.isDecimal(avro) ? Decimals.builder(avro) : Schema.BYTES_SCHEMA;
+            case FIXED ->
+                (Decimals.isDecimal(avro)
+                                ? Decimals.builder(avro)
+                                : SchemaBuilder.bytes().name(ConnectSchemas.name(avro)))
+                        .parameter(Props.FIXED_SIZE, String.valueOf(avro.getFixedSize()));
+            default -> throw new IllegalArgumentException(avro.getType() + " is no scalar");
+        };
+    }
+
+    private static Schema enumeration(org.apache.avro.Schema avro) {
+        SchemaBuilder schema = SchemaBuilder.string().name(ConnectSchemas.name(avro));
+        if (avro.getDoc() != null) {
+            schema.parameter(Props.ENUM_DOC_PREFIX + avro.getName(), avro.getDoc());
+        }
+        if (avro.getEnumDefault() != null) {
+            schema.parameter(Props.ENUM_DEFAULT_PREFIX + avro.getName(), avro.getEnumDefault());
+        }
+        schema.parameter(Props.ENUM, avro.getFullName());
+        avro.getEnumSymbols().forEach(symbol -> schema.parameter(Props.ENUM + "." + symbol, symbol));
+        return schema;
+    }
+
+    private static Scalar primitive(Schema schema) {
+        return switch (schema.type()) {
+            case BOOLEAN ->
+                new Scalar(
+                        schema,
+                        (in, own) -> in.readBoolean(),
+                        (value, out) -> out.writeBoolean(as(Boolean.class, value)));
+            case INT8 ->
+                new Scalar(
+                        schema,
+                        (in, own) -> Numbers.toInt8(in.readInt()),
+                        (value, out) -> out.writeLong(as(Byte.class, value)));
+            case INT16 ->
+                new Scalar(
+                        schema,
+                        (in, own) -> Numbers.toInt16(in.readInt()),
+                        (value, out) -> out.writeLong(as(Short.class, value)));
+            case INT32 ->
+                new Scalar(schema, (in, own) -> in.readInt(), (value, out) -> out.writeLong(as(Integer.class, value)));
+            case INT64 ->
+                new Scalar(schema, (in, own) -> in.readLong(), (value, out) -> out.writeLong(as(Long.class, value)));
+            case FLOAT32 ->
+                new Scalar(schema, (in, own) -> in.readFloat(), (value, out) -> out.writeFloat(as(Float.class, value)));
+            case FLOAT64 ->
+                new Scalar(
+                        schema, (in, own) -> in.readDouble(), (value, out) -> out.writeDouble(as(Double.class, value)));
+            case STRING ->
+                new Scalar(
+                        schema, (in, own) -> in.readString(), (value, out) -> out.writeString(as(String.class, value)));
+            case BYTES ->
+                new Scalar(
+                        schema,
+                        (in, own) -> in.readFixed(in.readLength()),
+                        (value, out) -> out.writeBytes(bytes(value)));
+            default -> throw new IllegalArgumentException(schema.type() + " is no primitive");
+        };
+    }
+
+    private static Scalar date(Schema schema) {
+        return new Scalar(schema, (in, own) -> new Date(in.readInt() * MS_PER_DAY), (value, out) -> {
+            long ms = as(Date.class, value).getTime();
+            long day = ms / MS_PER_DAY;
+            if (day * MS_PER_DAY != ms) {
+                throw new ValueException("has a time of day, which a date can't hold");
+            }
+            if (day != (int) day) {
+                throw new ValueException("is beyond the range of dates");
+            }
+            out.writeLong(day);
+        });
+    }
+
+    /** Connect's times include 24:00. */
+    private static long timeOfDay(long ms) throws ValueException {
+        if (ms < 0 || ms > MS_PER_DAY) {
+            throw new ValueException("is no time of day from 00:00 to 24:00");
+        }
+        return ms;
+    }
+
+    private static Scalar symbol(org.apache.avro.Schema avro, Schema schema) {
+        List<String> symbols = List.copyOf(avro.getEnumSymbols());
+        return new Scalar(schema, (in, own) -> symbols.get(in.readIndex(symbols.size())), (value, out) -> {
+            String symbol = as(String.class, value);
+            if (!avro.hasEnumSymbol(symbol)) {
+                throw new ValueException("is no symbol of the enum " + avro.getFullName());
+            }
+            out.writeLong(avro.getEnumOrdinal(symbol));
+        });
+    }
+
+    private static Scalar fixed(int size, Schema schema) {
+        return new Scalar(schema, (in, own) -> in.readFixed(size), (value, out) -> {
+            byte[] bytes = bytes(value);
+            if (bytes.length != size) {
+                throw new ValueException("has " + bytes.length + " bytes, and its schema requires " + size);
+            }
+            out.writeFixed(bytes);
+        });
+    }
+
+    private static Scalar uuid(Schema schema) {
+        ValueReader reader = (in, own) -> {
+            ByteBuffer bytes = ByteBuffer.wrap(in.readFixed(StandardType.UUID_BYTES));
+            return new UUID(bytes.getLong(), bytes.getLong()).toString();
+        };
+        return new Scalar(schema, reader, (value, out) -> {
+            UUID uuid = UUID.fromString(matched(UUID_TEXT, value, "UUID").group());
+            out.writeFixed(ByteBuffer.allocate(StandardType.UUID_BYTES)
+                    .putLong(uuid.getMostSignificantBits())
+                    .putLong(uuid.getLeastSignificantBits())
+                    .array());
+        });
+    }
+
+    private static Scalar duration(Schema schema) {
+        return new Scalar(schema, (in, own) -> readDuration(in), (value, out) -> {
+            Matcher parts = matched(DURATION_TEXT, value, "duration as P1M2DT3.000S");
+            ByteBuffer bytes = ByteBuffer.allocate(StandardType.DURATION_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            for (String digits : List.of(parts.group(1), parts.group(2), parts.group(3) + parts.group(4))) {
+                long count = Long.parseLong(digits);
+                if (count >>> Integer.SIZE != 0) {
+                    throw new ValueException("is beyond the range of durations");
+                }
+                bytes.putInt((int) count);
+            }
+            out.writeFixed(bytes.array());
+        });
+    }
+
+    private static String readDuration(Input in) throws ValueException {
+        long months = in.readLittleEndian(Integer.BYTES);
+        long days = in.readLittleEndian(Integer.BYTES);
+        long ms = in.readLittleEndian(Integer.BYTES);
+        return String.format(Locale.ROOT, "P%dM%dDT%d.%03dS", months, days, ms / 1000, ms % 1000);
+    }
+
+    private static Matcher matched(Pattern form, @Nullable Object value, String wanted) throws ValueException {
+        Matcher parts = form.matcher(as(String.class, value));
+        if (!parts.matches()) {
+            throw new ValueException("is no " + wanted);
+        }
+        return parts;
+    }
+
+    private static byte[] bytes(@Nullable Object value) throws ValueException {
+        return value instanceof ByteBuffer buffer ? Conversions.toBytes(buffer) : as(byte[].class, value);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.millrace.schemas.converter.write;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.converter.binary.Input;
+import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.schemas.converter.type.MappingOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.JsonProperties;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** The default of a Connect schema in Avro's two forms. It is written as any value is, and its JSON is derived from that. */
+final class DefaultValue {
+
+    private final byte[] binary;
+    private final Object json;
+    private boolean isValidJson = true;
+
+    /** Encodes the default of a schema that has one, as a type that is no union. */
+    DefaultValue(org.apache.kafka.connect.data.Schema schema, Schema type, MappingOptions options)
+            throws ValueException {
+        Output out = new Output();
+        new Writers(options, false).of(schema, type).write(schema.defaultValue(), out);
+        binary = out.finish();
+        json = decode(type, new Input(binary, 0));
+    }
+
+    byte[] binary() {
+        return binary;
+    }
+
+    /** Returns the JSON in Java's classes; null if it needs NaN, an infinity, or another branch of a union than the first. */
+    @Nullable
+    Object json() {
+        return isValidJson ? json : null;
+    }
+
+    private Object decode(Schema type, Input in) throws ValueException {
+        return switch (type.getType()) {
+            case NULL -> JsonProperties.NULL_VALUE;
+            case BOOLEAN -> Boolean.valueOf(in.readBoolean());
+            case INT -> Integer.valueOf(in.readInt());
+            case LONG -> Long.valueOf(in.readLong());
+            case FLOAT -> finite(in.readFloat());
+            case DOUBLE -> finite(in.readDouble());
+            case STRING -> in.readString();
+            case BYTES -> new String(in.readFixed(in.readLength()), ISO_8859_1);
+            case FIXED -> new String(in.readFixed(type.getFixedSize()), ISO_8859_1);
+            case ENUM -> type.getEnumSymbols().get(in.readInt());
+            case UNION -> {
+                int index = in.readInt();
+                isValidJson &= index == 0;
+                yield decode(type.getTypes().get(index), in);
+            }
+            case RECORD -> {
+                Map<String, Object> fields = new LinkedHashMap<>();
+                for (Schema.Field field : type.getFields()) {
+                    fields.put(field.name(), decode(field.schema(), in));
+                }
+                yield fields;
+            }
+            case ARRAY -> {
+                List<Object> list = new ArrayList<>();
+                for (int left = in.readBlockCount(); left > 0; left = left > 1 ? left - 1 : in.readBlockCount()) {
+                    list.add(decode(type.getElementType(), in));
+                }
+                yield list;
+            }
+            case MAP -> {
+                Map<String, Object> map = new LinkedHashMap<>();
+                for (int left = in.readBlockCount(); left > 0; left = left > 1 ? left - 1 : in.readBlockCount()) {
+                    map.put(in.readString(), decode(type.getValueType(), in));
+                }
+                yield map;
+            }
+        };
+    }
+
+    private Number finite(Number number) {
+        isValidJson &= Double.isFinite(number.doubleValue());
+        return number;
+    }
+}

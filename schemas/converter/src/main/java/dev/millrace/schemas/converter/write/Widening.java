@@ -1,0 +1,134 @@
+package dev.millrace.schemas.converter.write;
+
+import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.schemas.converter.type.Props;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.avro.JsonProperties;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+
+/**
+ * Extends a schema so that it reads the records of an older one. A new field without a default gets null, and a field of
+ * another type gets the older types, as further branches of a union. The field names the branches that its own records use, so
+ * they are read with the Connect schema that they were written with.
+ */
+public final class Widening {
+
+    private final Map<String, Schema> ownTypes = new HashMap<>();
+    private final Map<String, Schema> olderTypes = new HashMap<>();
+    private final Map<String, Schema> widenedRecords = new HashMap<>();
+    private final List<String> mixedFields = new ArrayList<>();
+    private final Schema schema;
+
+    public Widening(Schema own, Schema older) {
+        collectNamed(own, ownTypes);
+        collectNamed(older, olderTypes);
+        schema = widen(own);
+    }
+
+    /** Returns the extended schema. It equals the own one if nothing could be added. */
+    public Schema schema() {
+        return schema;
+    }
+
+    /** Returns the names of the fields that got another type than null. */
+    public List<String> mixedFields() {
+        return List.copyOf(mixedFields);
+    }
+
+    private Schema widen(Schema type) {
+        return switch (type.getType()) {
+            case RECORD -> record(type);
+            case ARRAY -> withProperties(Schema.createArray(widen(type.getElementType())), type);
+            case MAP -> withProperties(Schema.createMap(widen(type.getValueType())), type);
+            case UNION ->
+                Schema.createUnion(type.getTypes().stream().map(this::widen).toList());
+            default -> type;
+        };
+    }
+
+    private Schema record(Schema own) {
+        Schema known = widenedRecords.get(own.getFullName());
+        if (known != null) {
+            return known;
+        }
+        Schema record = withProperties(Schema.createRecord(own.getFullName(), own.getDoc(), null, false), own);
+        widenedRecords.put(own.getFullName(), record);
+        Schema older = olderTypes.get(own.getFullName());
+        List<Schema.Field> fields = new ArrayList<>();
+        for (Schema.Field field : own.getFields()) {
+            Schema.Field copy = new Schema.Field(field, widen(field.schema()));
+            fields.add(older != null && older.getType() == Schema.Type.RECORD ? field(copy, older) : copy);
+        }
+        record.setFields(fields);
+        return record;
+    }
+
+    private Schema.Field field(Schema.Field own, Schema olderRecord) {
+        Schema.Field older = olderRecord.getField(own.name());
+        if (older == null ? own.hasDefaultValue() : reads(own.schema(), older.schema())) {
+            return own;
+        }
+        List<Schema> branches = new ArrayList<>(AvroTypes.branches(own.schema()));
+        List<String> used = branches.stream().map(Schema::getFullName).toList();
+        List<Schema> added = older == null
+                ? List.of(Schema.create(Schema.Type.NULL))
+                : AvroTypes.branches(older.schema()).stream()
+                        .filter(branch -> !used.contains(branch.getFullName()) && hasFreeNames(branch))
+                        .toList();
+        if (added.isEmpty()) {
+            return own;
+        }
+        if (added.stream().anyMatch(branch -> branch.getType() != Schema.Type.NULL)) {
+            mixedFields.add(AvroTypes.connectName(own));
+        }
+        branches.addAll(added);
+        int nullIndex = AvroTypes.nullIndex(branches);
+        Schema.Field field;
+        if (own.hasDefaultValue() || nullIndex < 0) {
+            field = new Schema.Field(own, Schema.createUnion(branches));
+        } else {
+            branches.add(0, branches.remove(nullIndex));
+            field = new Schema.Field(own.name(), Schema.createUnion(branches), own.doc(), JsonProperties.NULL_VALUE);
+            field.addAllProps(own);
+        }
+        field.addProp(Props.USED_BRANCHES, used);
+        return field;
+    }
+
+    private boolean hasFreeNames(Schema older) {
+        Map<String, Schema> named = new HashMap<>();
+        collectNamed(older, named);
+        return Collections.disjoint(named.keySet(), ownTypes.keySet());
+    }
+
+    static boolean reads(Schema reader, Schema writer) {
+        return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+                        .getType()
+                == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
+    }
+
+    private static Schema withProperties(Schema copy, Schema original) {
+        copy.addAllProps(original);
+        return copy;
+    }
+
+    private static void collectNamed(Schema type, Map<String, Schema> named) {
+        switch (type.getType()) {
+            case RECORD -> {
+                if (named.putIfAbsent(type.getFullName(), type) == null) {
+                    type.getFields().forEach(field -> collectNamed(field.schema(), named));
+                }
+            }
+            case ENUM, FIXED -> named.put(type.getFullName(), type);
+            case ARRAY -> collectNamed(type.getElementType(), named);
+            case MAP -> collectNamed(type.getValueType(), named);
+            case UNION -> type.getTypes().forEach(branch -> collectNamed(branch, named));
+            default -> {}
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package dev.millrace.schemas.converter.write;
+
+import static dev.millrace.schemas.converter.type.ValueWriter.as;
+import static org.apache.avro.Schema.Type.MAP;
+import static org.apache.avro.Schema.Type.NULL;
+import static org.apache.avro.Schema.Type.STRING;
+
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.schemas.converter.type.ConnectSchemas;
+import dev.millrace.schemas.converter.type.MappingOptions;
+import dev.millrace.schemas.converter.type.Props;
+import dev.millrace.schemas.converter.type.Scalar;
+import dev.millrace.schemas.converter.type.ValueWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles a writer from a Connect schema and an Avro type. The type is usually derived from the schema. If it is another,
+ * fields are matched by name, and each value is converted exactly or refused.
+ */
+final class Writers {
+
+    /** One field of an Avro record, and the struct's field that it is written from; null for its default. */
+    private record Slot(@Nullable Field source, ValueWriter writer) {}
+
+    private static final ValueWriter ONLY_NULL = (value, out) -> {
+        if (value != null) {
+            throw new ValueException("has a value, and its Avro schema allows only null");
+        }
+    };
+
+    private final MappingOptions options;
+    private final boolean dropsFields;
+
+    /** @param dropsFields whether a field that the Avro record lacks is left out; if not, only its nulls are */
+    Writers(MappingOptions options, boolean dropsFields) {
+        this.options = options;
+        this.dropsFields = dropsFields;
+    }
+
+    ValueWriter of(Schema schema, org.apache.avro.Schema type) throws ValueException {
+        if (type.isUnion()) {
+            return union(schema, type.getTypes(), type.getTypes());
+        }
+        if (type.getType() == NULL) {
+            return ONLY_NULL;
+        }
+        if (Scalar.isScalar(type)) {
+            return scalar(schema, type);
+        }
+        if (schema.type() != Branches.container(type)) {
+            throw new ValueException("is of type " + schema.type().getName() + ", and its Avro schema requires "
+                    + type.getType().getName() + ": convert it with a transform");
+        }
+        return switch (schema.type()) {
+            case STRUCT -> struct(schema, type);
+            case ARRAY -> array(of(schema.valueSchema(), type.getElementType()));
+            default ->
+                type.getType() == MAP
+                        ? map(
+                                scalar(schema.keySchema(), org.apache.avro.Schema.create(STRING)),
+                                of(schema.valueSchema(), type.getValueType()))
+                        : map(
+                                field(schema.keySchema(), type.getElementType().getField(Props.KEY)),
+                                field(
+                                        schema.valueSchema(),
+                                        type.getElementType().getField(Props.VALUE)));
+        };
+    }
+
+    private static ValueWriter scalar(Schema schema, org.apache.avro.Schema type) throws ValueException {
+        Scalar target = Scalar.of(type);
+        LogicalType own = LogicalType.of(schema);
+        LogicalType wanted = LogicalType.of(target.schema());
+        if (schema.type() == target.schema().type()) {
+            if (own == wanted) {
+                return target.writer();
+            }
+            // A plain type takes the number or text of a logical one. The digits of a decimal mean nothing without
+            // their scale.
+            if (wanted == null && own != LogicalType.CONNECT_DECIMAL) {
+                return Scalar.of(type, schema).writer();
+            }
+        }
+        return (value, out) -> target.writer()
+                .write(ConnectValues.toConnect(target.schema(), ConnectValues.toJava(schema, value)), out);
+    }
+
+    private static ValueWriter array(ValueWriter elements) {
+        return (value, out) -> {
+            Collection<?> list = as(Collection.class, value);
+            out.beginItems(list.size());
+            for (Object element : list) {
+                elements.write(element, out);
+            }
+            out.endItems();
+        };
+    }
+
+    private static ValueWriter map(ValueWriter keys, ValueWriter values) {
+        return (value, out) -> {
+            Map<?, ?> map = as(Map.class, value);
+            out.beginItems(map.size());
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                keys.write(entry.getKey(), out);
+                values.write(entry.getValue(), out);
+            }
+            out.endItems();
+        };
+    }
+
+    private ValueWriter struct(Schema schema, org.apache.avro.Schema record) throws ValueException {
+        Map<String, Field> byAvroName = new HashMap<>();
+        AvroNames.ofFields(schema.fields(), options.scrubsNames())
+                .forEach((name, avroName) -> byAvroName.put(avroName, schema.field(name)));
+        List<Slot> matched = new ArrayList<>();
+        List<Field> unmatched = new ArrayList<>(dropsFields ? List.of() : schema.fields());
+        for (org.apache.avro.Schema.Field target : record.getFields()) {
+            Field source = source(schema, byAvroName, target);
+            try {
+                matched.add(new Slot(source, source == null ? absent(target) : field(source.schema(), target)));
+            } catch (ValueException e) {
+                throw e.in(AvroTypes.connectName(target));
+            }
+            unmatched.remove(source);
+        }
+        for (Field source : unmatched) {
+            matched.add(new Slot(source, (value, out) -> {
+                if (value != null) {
+                    throw new ValueException(
+                            "is not in the Avro schema: add it there, or drop it with the transform ReplaceField");
+                }
+            }));
+        }
+        Slot[] slots = matched.toArray(Slot[]::new);
+        boolean keepsNulls = options.keepsNulls();
+        return (value, out) -> {
+            Struct struct = withFieldsOf(schema, value);
+            for (Slot slot : slots) {
+                Field source = slot.source();
+                if (source == null) {
+                    slot.writer().write(null, out);
+                    continue;
+                }
+                try {
+                    slot.writer().write(keepsNulls ? Fields.value(struct, source) : struct.get(source), out);
+                } catch (ValueException e) {
+                    throw e.in(source.name());
+                }
+            }
+        };
+    }
+
+    private static @Nullable Field source(
+            Schema schema, Map<String, Field> byAvroName, org.apache.avro.Schema.Field target) {
+        String original = target.getProp(Props.FIELD_NAME);
+        if (original != null) {
+            return schema.field(original);
+        }
+        return Stream.concat(Stream.of(target.name()), target.aliases().stream())
+                .flatMap(name -> Stream.of(schema.field(name), byAvroName.get(name)))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the writer of an Avro field that the struct lacks. */
+    private static ValueWriter absent(org.apache.avro.Schema.Field target) throws ValueException {
+        boolean isNarrowed = target.propsContainsKey(Props.USED_BRANCHES);
+        if (target.hasDefaultValue() && !isNarrowed) {
+            byte[] encoded = AvroTypes.encodedDefault(target);
+            return (value, out) -> out.writeFixed(encoded);
+        }
+        if (!target.schema().isUnion() || AvroTypes.nullIndex(AvroTypes.usedBranches(target)) < 0) {
+            throw new ValueException("is missing, and has no default in the Avro schema: add it with a transform");
+        }
+        int nullIndex = AvroTypes.nullIndex(target.schema().getTypes());
+        return (value, out) -> out.writeLong(nullIndex);
+    }
+
+    /** Fields are read by their positions, so a struct with another schema must have the same names at these. */
+    @SuppressWarnings("ReferenceEquality") // The usual case, without a walk through the schemas.
+    private static Struct withFieldsOf(Schema schema, @Nullable Object value) throws ValueException {
+        Struct struct = as(Struct.class, value);
+        if (struct.schema() != schema) {
+            List<Field> own = struct.schema().fields();
+            List<Field> wanted = schema.fields();
+            boolean isSame = own.size() == wanted.size();
+            for (int i = 0; isSame && i < own.size(); i++) {
+                isSame = own.get(i).name().equals(wanted.get(i).name());
+            }
+            if (!isSame) {
+                throw new ValueException("is a struct with other fields than its schema");
+            }
+        }
+        return struct;
+    }
+
+    private ValueWriter field(Schema schema, org.apache.avro.Schema.Field target) throws ValueException {
+        return target.schema().isUnion()
+                ? union(schema, target.schema().getTypes(), AvroTypes.usedBranches(target))
+                : of(schema, target.schema());
+    }
+
+    /** Compiles a union of which only the {@code used} branches may be written. */
+    private ValueWriter union(Schema schema, List<org.apache.avro.Schema> branches, List<org.apache.avro.Schema> used)
+            throws ValueException {
+        List<org.apache.avro.Schema> members =
+                used.stream().filter(branch -> branch.getType() != NULL).toList();
+        int nullIndex = members.size() < used.size() ? AvroTypes.nullIndex(branches) : -1;
+        if (members.isEmpty()) {
+            return nullOr(nullIndex, 0, ONLY_NULL);
+        }
+        if (!ConnectSchemas.isUnion(schema)) {
+            org.apache.avro.Schema member = Branches.nearest(schema, members, 0);
+            return nullOr(nullIndex, branches.indexOf(member), of(schema, member));
+        }
+        List<ValueWriter> writers = new ArrayList<>();
+        for (Field field : schema.fields()) {
+            org.apache.avro.Schema member = Branches.nearest(field.schema(), members, field.index());
+            writers.add(nullOr(nullIndex, branches.indexOf(member), of(field.schema(), member)));
+        }
+        ValueWriter empty = nullOr(nullIndex, 0, ONLY_NULL);
+        return (value, out) -> {
+            Field chosen = value == null ? null : chosen(withFieldsOf(schema, value));
+            if (chosen == null) {
+                empty.write(null, out);
+            } else {
+                writers.get(chosen.index()).write(as(Struct.class, value).get(chosen), out);
+            }
+        };
+    }
+
+    private static @Nullable Field chosen(Struct union) throws ValueException {
+        Field chosen = null;
+        for (Field field : union.schema().fields()) {
+            if (union.getWithoutDefault(field.name()) != null) {
+                if (chosen != null) {
+                    throw new ValueException("is a union with values in two branches");
+                }
+                chosen = field;
+            }
+        }
+        return chosen;
+    }
+
+    private static ValueWriter nullOr(int nullIndex, int index, ValueWriter member) {
+        return (value, out) -> {
+            if (value != null) {
+                out.writeLong(index);
+                member.write(value, out);
+            } else if (nullIndex >= 0) {
+                out.writeLong(nullIndex);
+            } else {
+                throw new ValueException("is null, and its schema requires a value");
+            }
+        };
+    }
+}

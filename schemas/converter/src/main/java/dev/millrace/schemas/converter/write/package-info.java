@@ -1,0 +1,2 @@
+/** Derives the Avro schema of a Connect schema, and compiles a writer of its values. */
+package dev.millrace.schemas.converter.write;
