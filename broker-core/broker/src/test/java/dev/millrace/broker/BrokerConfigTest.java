@@ -267,7 +267,7 @@ class BrokerConfigTest {
                 "listener.security.protocol.map=PLAINTEXT | listener.security.protocol.map=PLAINTEXT: expected NAME:PROTOCOL, separated by commas",
                 "broker.id=2;node.id=3 | broker.id=2: expected the value of node.id=3; remove broker.id or make them equal",
                 "process.roles=controller | controller.quorum.bootstrap.servers is not set, but process.roles, controller.quorum.auto.join.enable or the data make this node part of a cluster: list its controllers as HOST:PORT",
-                "process.roles=broker,janitor | process.roles=broker,janitor: expected some of broker, controller, connect, console, separated by commas",
+                "process.roles=broker,janitor | process.roles=broker,janitor: expected some of broker, controller, connect, schemas, console, separated by commas",
                 "controller.quorum.voters=1@a:1,2@b:1 | listeners=PLAINTEXT://127.0.0.1:9092: a controller needs its listener; add CONTROLLER://HOST:9093, or set process.roles=broker",
                 "controller.quorum.voters=2@a:1 | controller.quorum.voters=2@a:1: expected node.id 1 before an @, or process.roles without controller",
                 "controller.quorum.bootstrap.servers=a:1,b | controller.quorum.bootstrap.servers=b: expected HOST:PORT",
