@@ -63,6 +63,8 @@ final class Clients {
         producer.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(topic));
         producer.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 2 * STEP_MS);
         producer.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, RECORD_BYTES_MAX);
+        // The largest schema, escaped as JSON, exceeds the brokers' default limit unless it is compressed.
+        producer.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
         producer.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
         producer.put(ProducerConfig.LINGER_MS_CONFIG, STEP_MS); // The commit sends the batch.
         return producer(producer);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -224,12 +225,23 @@ class TopicSchemaLogTest {
         @Test
         void stores_nothing_of_a_write_with_a_record_that_is_too_large() {
             Node node = node();
-            List<Entry> entries = List.of(Node.entry("a", 1), new Entry(new byte[] {1}, new byte[2 << 20]));
+            var incompressible = new byte[2 << 20];
+            new Random(1).nextBytes(incompressible);
+            List<Entry> entries = List.of(Node.entry("a", 1), new Entry(new byte[] {1}, incompressible));
 
             assertRefused(() -> node.log().write(() -> new Decision<>(entries, 1)), Kind.FAILURE, "max.message.bytes");
 
             assertThat(node.append("b")).isEqualTo(1);
             assertThat(node().read()).containsExactly("b=1");
+        }
+
+        @Test
+        void stores_a_text_above_the_brokers_limit_for_records() {
+            String name = "field ".repeat(300_000);
+
+            node().append(name);
+
+            assertThat(node().read()).containsExactly(name + "=1");
         }
 
         @Test
