@@ -7,11 +7,17 @@ import java.util.Map;
  *
  * @param name the job's name, and the application's id unless its settings have another one
  * @param settings the job's own settings, as written in the pipeline file
+ * @param serdeSettings the settings for the serdes that the job creates, such as {@code schema.registry.url}
  */
-public record JobContext(String name, Map<String, String> settings) {
+public record JobContext(String name, Map<String, String> settings, Map<String, Object> serdeSettings) {
 
     public JobContext {
         settings = Map.copyOf(settings);
+        serdeSettings = Map.copyOf(serdeSettings);
+    }
+
+    public JobContext(String name, Map<String, String> settings) {
+        this(name, settings, Map.of());
     }
 
     public String setting(String key, String otherwise) {

@@ -5,8 +5,8 @@ import dev.millrace.streams.config.StateSettings;
 
 /**
  * Names of an application's settings. Names and meanings are Kafka Streams'. Settings of the Kafka clients take the prefix
- * {@code consumer.}, {@code producer.} or {@code admin.}, or none if all clients share them. An unknown name is an error
- * that suggests the nearest known one.
+ * {@code consumer.}, {@code producer.} or {@code admin.}, or none if all clients share them. Settings of serdes take the
+ * prefix {@code serde.}; {@code schema.registry.url} needs none. An unknown name is an error that suggests the nearest known one.
  */
 public final class StreamsConfig {
 

@@ -1,5 +1,6 @@
 package dev.millrace.server.run;
 
+import dev.millrace.connect.pipeline.Format;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,8 +29,14 @@ final class DataDirectory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
+    /** The folder of the run's own broker. */
+    static final String LOG_FOLDER = "log";
+
     /** Marks a folder that a run has created and may delete. */
     private static final String MARK = ".millrace-run";
+
+    /** Holds the pipeline's {@code format}. A folder without it was written without the key. */
+    private static final String FORMAT = ".millrace-format";
 
     private static final int ROOM_BYTES_MIN = 256 << 10;
 
@@ -104,6 +111,33 @@ final class DataDirectory implements AutoCloseable {
         channel.close();
         throw new UserError("the data folder " + directory
                 + " is in use by another run: wait for its end, or name another with --data");
+    }
+
+    /**
+     * Notes the format of the topics, or checks that earlier runs had the same.
+     *
+     * @throws UserError when it has changed: the topics would hold two formats, and their readers know one
+     */
+    void requireFormat(Format format) {
+        Path note = directory.resolve(FORMAT);
+        try {
+            String earlier = Files.exists(note) ? Files.readString(note) : "";
+            if (earlier.equals(format.text())) {
+                return;
+            }
+            if (Files.exists(directory.resolve(LOG_FOLDER))) {
+                throw new UserError("the topics in the data folder " + directory + " were written " + with(earlier)
+                        + ", and the pipeline runs " + with(format.text())
+                        + ": restore the format, or start again with --fresh");
+            }
+            Files.writeString(note, format.text());
+        } catch (IOException e) {
+            throw new UserError("the data folder " + directory + " can't be used: " + reason(e), e);
+        }
+    }
+
+    private static String with(String format) {
+        return format.isEmpty() ? "without the key format" : "with format: " + format;
     }
 
     /**

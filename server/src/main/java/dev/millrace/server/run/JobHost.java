@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /** Creates a pipeline's jobs from their classes and runs them in this process. */
 final class JobHost {
@@ -33,6 +34,9 @@ final class JobHost {
     private static final int METADATA_AGE_MS_MAX = 3_000;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** The serde keeps the schemas of this URL in memory. */
+    private static final String REGISTRY_OF_CHECKS = "mock://check";
 
     private final String pipeline;
     private final URLClassLoader classes;
@@ -58,17 +62,18 @@ final class JobHost {
             logger.setLevel(Level.OFF);
         }
         try {
-            withJobClasses(() -> create(name, job, BrokerAccess.of("127.0.0.1:0"), Path.of("")))
+            withJobClasses(() -> create(name, job, BrokerAccess.of("127.0.0.1:0"), REGISTRY_OF_CHECKS, Path.of("")))
                     .close();
         } finally {
             levels.forEach(Logger::setLevel);
         }
     }
 
-    RunningJob start(String name, Pipeline.Job job, BrokerAccess brokers, Path data) {
+    /** Starts a job. {@code registryUrl} is the schema registry of a job that names none. */
+    RunningJob start(String name, Pipeline.Job job, BrokerAccess brokers, @Nullable String registryUrl, Path data) {
         JobClients.requireNoForeignLogin(name, brokers, job.config());
         return withJobClasses(() -> {
-            RunningJob created = create(name, job, brokers, data);
+            RunningJob created = create(name, job, brokers, registryUrl, data);
             created.start();
             return created;
         });
@@ -86,15 +91,17 @@ final class JobHost {
         }
     }
 
-    private RunningJob create(String name, Pipeline.Job job, BrokerAccess brokers, Path data) {
+    private RunningJob create(
+            String name, Pipeline.Job job, BrokerAccess brokers, @Nullable String registryUrl, Path data) {
         Map<String, Object> config = config(name, job, brokers.bootstrapServers(), data);
         try {
             Class<?> type = Class.forName(job.className(), true, classes);
-            var context = new JobContext(name, job.settings());
+            var context = new JobContext(name, job.settings(), JobRegistry.serdeSettings(job, registryUrl));
             if (Job.class.isAssignableFrom(type)) {
                 var made = (Job) type.getConstructor().newInstance();
                 Topology topology = made.build(context);
                 config.putAll(JobClients.settings(brokers, config));
+                JobRegistry.addTo(config, context);
                 var application = new StreamsApplication(topology, config);
                 var topics = new JobTopics(topology.sourceTopics(), List.of(), topology.sinkTopics());
                 return new RunningJob(new Application(name, application, application::close), topics);

@@ -30,6 +30,7 @@ final class ObservedKafkaJob implements KafkaJob {
     public Topology build(JobContext context, Properties config) {
         Topology topology = job.build(context, config);
         config.putAll(JobClients.settings(brokers, config)); // After the job, which may have changed the address.
+        JobRegistry.addTo(config, context);
         topology.describe().subtopologies().forEach(sub -> sub.nodes().forEach(this::note));
         inputs.removeAll(outputs); // Repartition topics, which have other names on the brokers.
         return topology;

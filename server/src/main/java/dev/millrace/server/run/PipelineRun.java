@@ -147,6 +147,7 @@ public final class PipelineRun implements AutoCloseable {
                 Logs.to(data.resolve("millrace.log"));
                 console.line("data in " + data);
                 held.requireRoom();
+                held.requireFormat(part.whole().format());
                 room = held::requireRoom;
                 return run(part, server, jobHost, data, untilDone, startedMs);
             } catch (UserError | KafkaException e) {
@@ -235,7 +236,12 @@ public final class PipelineRun implements AutoCloseable {
             new Topics(admin).ensure(part.whole().topics());
             deployed = true;
             for (var job : part.jobs().entrySet()) {
-                jobs.add(jobHost.start(job.getKey(), job.getValue(), brokers, data));
+                jobs.add(jobHost.start(
+                        job.getKey(),
+                        job.getValue(),
+                        brokers,
+                        server.schemaRegistryUrl().orElse(null),
+                        data));
             }
             Supplier<WorkerProgress> worker = start(part.connectors(), server);
             Supplier<Progress> progress = () -> new Progress(

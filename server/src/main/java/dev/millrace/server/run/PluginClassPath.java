@@ -43,7 +43,20 @@ final class PluginClassPath {
                 throw new UserError("classpath: " + entry + " can't be read: " + e.getMessage(), e);
             }
         }
-        return new URLClassLoader(urls.toArray(URL[]::new), PluginClassPath.class.getClassLoader());
+        return loader(urls.toArray(URL[]::new));
+    }
+
+    private static URLClassLoader loader(URL[] urls) {
+        ClassLoader server = PluginClassPath.class.getClassLoader();
+        var plain = new URLClassLoader(urls, server);
+        if (plain.findResource(OwnAvroClassLoader.AVRO_CLASS_FILE) == null) {
+            return plain;
+        }
+        try (plain) {
+            return new OwnAvroClassLoader(urls, server);
+        } catch (IOException e) {
+            throw new UserError("classpath: " + e.getMessage(), e);
+        }
     }
 
     /** Returns one loader for all jars on a plugin path. */

@@ -47,7 +47,7 @@ final class RunServerConfig {
         BrokerAccess cluster = options.cluster();
         if (cluster == null) {
             settings.put(ServerConfig.PROCESS_ROLES, "broker,controller,connect");
-            settings.put("log.dirs", data.resolve("log").toString());
+            settings.put("log.dirs", data.resolve(DataDirectory.LOG_FOLDER).toString());
             // Kafka waits for more members before it assigns partitions. All members of this group are in this process.
             settings.put("group.initial.rebalance.delay.ms", "0");
             // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.

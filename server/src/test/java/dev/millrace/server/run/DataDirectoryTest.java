@@ -3,6 +3,7 @@ package dev.millrace.server.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.pipeline.Format;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,5 +88,26 @@ class DataDirectoryTest {
             held.discard();
         }
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void topics_keep_their_format_until_a_fresh_run() throws IOException {
+        Path data = folder.resolve("data");
+        try (DataDirectory held = DataDirectory.open(data, false)) {
+            held.requireFormat(Format.JSON);
+            held.requireFormat(Format.AVRO);
+            Files.createDirectory(data.resolve("log"));
+
+            held.requireFormat(Format.AVRO);
+            assertThatThrownBy(() -> held.requireFormat(Format.UNSET))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining("written with format: avro, and the pipeline runs without the key format");
+        }
+        try (DataDirectory held = DataDirectory.open(data, true)) {
+            held.requireFormat(Format.UNSET);
+            Files.createDirectory(data.resolve("log"));
+
+            assertThatThrownBy(() -> held.requireFormat(Format.JSON)).hasMessageEndingWith("start again with --fresh");
+        }
     }
 }

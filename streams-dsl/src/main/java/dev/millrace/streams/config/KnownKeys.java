@@ -22,6 +22,8 @@ public final class KnownKeys {
     public static final String PRODUCER_PREFIX = "producer.";
     public static final String ADMIN_PREFIX = "admin.";
     public static final String TOPIC_PREFIX = "topic.";
+    public static final String SERDE_PREFIX = "serde.";
+    public static final String SCHEMA_REGISTRY_URL = "schema.registry.url";
 
     private static final List<String> PREFIXES = List.of(
             CONSUMER_PREFIX,
@@ -29,7 +31,8 @@ public final class KnownKeys {
             RESTORE_CONSUMER_PREFIX,
             PRODUCER_PREFIX,
             ADMIN_PREFIX,
-            TOPIC_PREFIX);
+            TOPIC_PREFIX,
+            SERDE_PREFIX);
 
     /** Settings of Kafka Streams without a counterpart here, with the reason. */
     private static final Map<String, String> KAFKA_ONLY = Map.ofEntries(
@@ -66,8 +69,20 @@ public final class KnownKeys {
         return result;
     }
 
+    /** Returns the settings for serdes: all of them, and those with the prefix {@code serde.} without it too. */
+    public static Map<String, Object> forSerdes(Map<String, ?> given) {
+        var result = new LinkedHashMap<String, Object>(given);
+        given.forEach((key, value) -> {
+            if (key.startsWith(SERDE_PREFIX)) {
+                result.put(key.substring(SERDE_PREFIX.length()), value);
+            }
+        });
+        return result;
+    }
+
     static void requireKnown(Collection<String> keys) {
         var known = new HashSet<>(Settings.DEFINITION.names());
+        known.add(SCHEMA_REGISTRY_URL);
         known.addAll(ConsumerConfig.configNames());
         known.addAll(ProducerConfig.configNames());
         known.addAll(AdminClientConfig.configNames());

@@ -306,7 +306,7 @@ public record Settings(
                 config.getLong(TASK_TIMEOUT_MS),
                 config.getInt(BUFFERED_RECORDS),
                 config.getLong(MAX_TASK_IDLE_MS) >= 0,
-                defaults(config, given),
+                defaults(config, KnownKeys.forSerdes(given)),
                 failurePolicy(config),
                 given);
     }

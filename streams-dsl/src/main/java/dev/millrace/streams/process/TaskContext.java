@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -88,6 +89,7 @@ final class TaskContext {
     void deserializationFailed(
             ConsumerRecord<byte[], byte[]> failed, SerdeUse serde, byte[] given, RuntimeException cause) {
         record = failed;
+        failIfAllRecordsWould(serde.cannotRead(given), cause);
         respond(
                 policy.deserialization(),
                 serde.cannotRead(given),
@@ -117,6 +119,7 @@ final class TaskContext {
      * would drop all records.
      */
     void serializationFailed(SerdeUse serde, @Nullable Object given, RuntimeException cause) {
+        failIfAllRecordsWould(serde.cannotWrite(given), cause);
         boolean wrongType = cause instanceof ClassCastException;
         respond(
                 wrongType ? FailureResponse.FAIL : policy.production(),
@@ -126,6 +129,13 @@ final class TaskContext {
                         : "If the serde is the wrong one, " + serde.remedy() + ". "
                                 + leavingOut("production.exception.handler"),
                 cause);
+    }
+
+    /** Ends the task for a serde's wrong settings, or the outage of its schema registry. The record is not at fault. */
+    private void failIfAllRecordsWould(String what, RuntimeException cause) {
+        if (cause instanceof RetriableException || cause instanceof ConfigException) {
+            throw new RecordFailedException(failure(what, record, cause), cause);
+        }
     }
 
     /** Returns the remedy for a wrong type. It mostly comes from the default serde. */

@@ -11,7 +11,9 @@ import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.util.Map;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +90,18 @@ class SerdeErrorsTest {
                 .hasMessageContaining("can't read the value from topic 'longs': LongSerde was given 4 bytes")
                 .hasMessageContaining("topic=longs partition=0 offset=0")
                 .hasMessageContaining("set the value serde in Consumed, or default.value.serde");
+    }
+
+    @Test
+    void an_outage_behind_a_serializer_ends_the_application_whatever_the_policy() {
+        Serializer<String> away = (topic, value) -> {
+            throw new TimeoutException("the registry is away");
+        };
+        in.to(
+                "out",
+                Produced.with(
+                        Serdes.String(), Serdes.serdeFrom(away, Serdes.String().deserializer())));
+        assertThatItFails().hasMessageContaining("the registry is away").hasMessageNotContaining("log-and-continue");
     }
 
     @Test
