@@ -18,6 +18,7 @@
     <module>registry</module>
     <module>serde</module>
     <module>converter</module>
+    <module>conformance</module>
   </modules>
 
   <dependencies>
