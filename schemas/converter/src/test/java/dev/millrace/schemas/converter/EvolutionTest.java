@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,35 @@ class EvolutionTest {
         assertThatThrownBy(() -> latest.write(row("n", INT64_SCHEMA, 7L, "note", STRING_SCHEMA, "a")))
                 .isInstanceOf(DataException.class)
                 .hasMessageContaining("field note is not in the Avro schema");
+    }
+
+    @Test
+    void a_chosen_id_is_written_although_the_subject_has_a_later_version() {
+        TestTopic chosen = new TestTopic("auto.register.schemas", "false", "use.schema.id", "1");
+        chosen.register(order("{'name':'city','type':'string','default':'Bonn'},{'name':'n','type':'long'}"));
+        chosen.register(order("{'name':'n','type':'long'}"));
+
+        byte[] record = chosen.write(row("n", INT64_SCHEMA, 7L));
+
+        assertThat(record).startsWith(0, 0, 0, 0, 1);
+        assertThat(chosen.readByAvro(record)).hasToString(TestTopic.json("{'city': 'Bonn', 'n': 7}"));
+        assertThat(chosen.registry.memory.version(TestTopic.SUBJECT, 3)).isNull();
+    }
+
+    @Test
+    void a_chosen_id_that_is_missing_or_does_not_fit_is_no_bad_record() {
+        TestTopic chosen = new TestTopic("auto.register.schemas", "false", "use.schema.id", "1");
+        Struct row = row("n", INT64_SCHEMA, 7L);
+
+        assertThatThrownBy(() -> chosen.write(row))
+                .isExactlyInstanceOf(ConnectException.class)
+                .hasMessage("Topic orders: the registry lacks schema 1: correct use.schema.id");
+
+        chosen.register(order("{'name':'n','type':'int'}"));
+        chosen.nowMs += Registration.REFUSAL_KEPT_MS;
+        assertThatThrownBy(() -> chosen.write(row))
+                .isExactlyInstanceOf(ConnectException.class)
+                .hasMessageContainingAll("schema 1 can't read the schema of the value", "id.compatibility.strict");
     }
 
     @Test
