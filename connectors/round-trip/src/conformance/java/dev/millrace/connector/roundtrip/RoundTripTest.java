@@ -54,6 +54,8 @@ class RoundTripTest {
         Logger.getLogger("").getHandlers()[0].setLevel(Level.SEVERE);
         WAYS.add(new Way.Direct("same type", Format.WITH_SCHEMAS));
         WAYS.add(new Way.Direct("plain JSON", Format.PLAIN));
+        WAYS.add(new Way.Direct("Avro", Format.AVRO));
+        WAYS.add(new Way.Direct("widened Avro", Format.WIDENED_AVRO));
         for (Product product : Product.values()) {
             DATABASES.put(product, new Database(product, folder));
             WAYS.add(new Way.NewTable(DATABASES.get(product)));
@@ -139,6 +141,28 @@ class RoundTripTest {
                 faults.add(line);
             }
         }));
+        faults.addAll(worseInAvro(type, settings, reports));
+        return faults;
+    }
+
+    /** Returns the values that fare worse in Avro than in JSON with schemas. */
+    private static List<String> worseInAvro(ColumnType type, String settings, Map<String, Report> reports) {
+        Map<Sample, Outcome> json = reports.get(WAYS.get(0).title()).outcomes();
+        List<String> faults = new ArrayList<>();
+        for (Way way : WAYS) {
+            if (way.format().isAvro()) {
+                reports.get(way.title()).outcomes().forEach((sample, avro) -> {
+                    // Avro's strings are UTF-8, which has no form for this. JSON has an escape.
+                    boolean isBeyondAvro = avro.detail().contains("half of a surrogate pair");
+                    if (avro.result() != Result.EQUAL
+                            && avro.result() != json.get(sample).result()
+                            && !isBeyondAvro) {
+                        faults.add("%s, %s, %s: %.60s %s, but in JSON %s"
+                                .formatted(type, settings, way.title(), sample, avro, json.get(sample)));
+                    }
+                });
+            }
+        }
         return faults;
     }
 }

@@ -1,14 +1,15 @@
 package dev.millrace.connector.roundtrip;
 
 import static dev.millrace.connector.roundtrip.Database.COLUMN;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.csv.CsvSinkConnector;
 import dev.millrace.connector.elasticsearch.ElasticsearchSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSourceConnector;
 import dev.millrace.connector.roundtrip.Outcome.Result;
+import dev.millrace.schemas.converter.AvroConverter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -120,8 +121,10 @@ final class Trip {
 
     /** Passes records through the converter into a sink, and notes those that either refuses. */
     void write(SinkConnector sink, Map<String, String> settings, List<SourceRecord> records, Format format) {
-        Converter converter = new ExactJsonConverter();
-        converter.configure(format.converterSettings(), false);
+        if (records.isEmpty()) {
+            return;
+        }
+        Converter converter = format.converter(name, records.get(0).valueSchema());
         List<Integer> ids = new ArrayList<>();
         List<SinkRecord> converted = new ArrayList<>();
         for (SourceRecord record : records) {
@@ -129,6 +132,10 @@ final class Trip {
             try {
                 SchemaAndValue value = converter.toConnectData(
                         name, converter.fromConnectData(name, record.valueSchema(), record.value()));
+                if (format.isAvro()) {
+                    // Avro goes to one sink only. With the source's schema, it is the same to all others.
+                    assertThat(value.schema()).isEqualTo(record.valueSchema());
+                }
                 converted.add(new SinkRecord(
                         name, 0, null, null, value.schema(), value.value(), ids.size(), 0L, TimestampType.CREATE_TIME));
                 ids.add(id);
@@ -152,13 +159,17 @@ final class Trip {
         String end = name + "_end";
         try (var jdbc = new LoggedWarnings(JdbcSinkConnector.class);
                 var csv = new LoggedWarnings(CsvSinkConnector.class);
-                var elasticsearch = new LoggedWarnings(ElasticsearchSinkConnector.class)) {
+                var elasticsearch = new LoggedWarnings(ElasticsearchSinkConnector.class);
+                var avro = new LoggedWarnings(AvroConverter.class)) {
             home.create(origin, type);
             home.create(end, type);
             home.insert(origin, samples);
             List<SourceRecord> records = readTable(home, origin);
             field = records.get(0).valueSchema().field(COLUMN).schema();
             writeTable(home, end, way.thereAndBack(this, records), way.format());
+            if (way.format() == Format.WIDENED_AVRO && travelling() > 0) {
+                assertThat(avro.lines()).anyMatch(line -> line.contains(COLUMN + " has several types"));
+            }
             String warning = Stream.of(jdbc, csv, elasticsearch)
                     .flatMap(warnings -> warnings.lines().stream())
                     .filter(line -> line.contains(COLUMN))
