@@ -11,7 +11,8 @@ public final class PutSize {
     /** The consumer's default of {@code max.poll.records}. */
     static final int POLL_RECORDS = 500;
 
-    static final int RECORDS_MAX = 10_000;
+    /** Larger batches save no calls worth counting, and outlive the young generation. */
+    static final int RECORDS_MAX = 2_000;
 
     /** The time for converting and putting a batch, at the pace of the last one. */
     static final long DURATION_MS_MAX = 500;

@@ -57,9 +57,9 @@ class PutSizeTest {
     @Test
     void shrinks_to_the_pace_of_the_last_put() {
         load(200_000, 5);
-        put(10_000, 1_000);
+        put(2_000, 1_000);
 
-        assertThat(nextPut(100)).isEqualTo(5_000);
+        assertThat(nextPut(100)).isEqualTo(1_000);
     }
 
     @Test

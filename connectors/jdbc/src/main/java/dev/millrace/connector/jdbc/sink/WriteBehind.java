@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteBehind implements AutoCloseable {
 
-    static final int ROWS_MAX = 20_000;
+    /** Larger transactions save the database little, and each collection of the young generation copies their rows. */
+    static final int ROWS_MAX = 6_000;
 
     /** Two batches of this size in a row are load. */
     private static final int LOAD_RECORDS = 250;

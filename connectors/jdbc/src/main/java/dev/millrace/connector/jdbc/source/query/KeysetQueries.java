@@ -66,7 +66,7 @@ public record KeysetQueries(Relation relation, @Nullable String filter, List<Key
         return Key.of(values);
     }
 
-    private boolean sortsByPrimaryKey() {
+    boolean sortsByPrimaryKey() {
         return key.stream().map(KeyColumn::name).toList().equals(relation.primaryKey());
     }
 

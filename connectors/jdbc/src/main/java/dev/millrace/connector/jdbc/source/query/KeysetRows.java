@@ -145,6 +145,11 @@ public final class KeysetRows implements SortedRows {
     }
 
     @Override
+    public boolean isIndexed() {
+        return queries.sortsByPrimaryKey();
+    }
+
+    @Override
     public boolean showsUncommitted() {
         return waitsForTransactions && session.dialect().showsUncommittedRows();
     }

@@ -9,6 +9,9 @@ public final class Cursor {
     /** Pages grow to this multiple of the first one, since each costs a pass over a table without a fitting index. */
     private static final int GROWTH_MAX = 32;
 
+    /** With an index a page is cheap, and the rows of a large one outlive the young generation. */
+    private static final int INDEXED_GROWTH_MAX = 6;
+
     /** Takes the rows that were read. */
     public interface Output {
 
@@ -105,7 +108,8 @@ public final class Cursor {
 
     private Progress advance(Page page) {
         List<Row> read = page.rows();
-        pageRows = Math.max(pageRowsMin, Math.min(2 * read.size(), GROWTH_MAX * firstPageRows));
+        int growthMax = rows.isIndexed() ? INDEXED_GROWTH_MAX : GROWTH_MAX;
+        pageRows = Math.max(pageRowsMin, Math.min(2 * read.size(), growthMax * firstPageRows));
         if (read.isEmpty()) {
             return page.hasMore() ? Progress.BLOCKED : Progress.END;
         }

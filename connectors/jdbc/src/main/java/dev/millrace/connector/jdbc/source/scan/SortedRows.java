@@ -24,4 +24,9 @@ public interface SortedRows {
 
     /** Returns whether the range has more rows with the uncommitted ones than without. */
     boolean hasUncommitted(Range range);
+
+    /** Returns whether the key is known to have an index. */
+    default boolean isIndexed() {
+        return false;
+    }
 }
