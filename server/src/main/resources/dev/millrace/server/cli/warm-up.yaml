@@ -43,6 +43,7 @@ connectors:
     poll.interval.ms: -1
     query: SELECT X AS id, CAST(X AS NUMERIC(12, 2)) AS amount, LOCALTIMESTAMP AS read_at FROM SYSTEM_RANGE(1, 10)
     topic.prefix: numbers
+    value.converter: dev.millrace.schemas.converter.AvroConverter
 
   orders-table:
     connector.class: dev.millrace.connector.jdbc.JdbcSinkConnector
@@ -69,6 +70,7 @@ connectors:
   numbers-file:
     connector.class: dev.millrace.connector.csv.CsvSinkConnector
     topics: numbers
+    value.converter: dev.millrace.schemas.converter.AvroConverter
     output.path: ${data.dir}/numbers
 
 jobs:
