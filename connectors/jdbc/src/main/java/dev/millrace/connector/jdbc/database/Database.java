@@ -142,25 +142,30 @@ public final class Database implements AutoCloseable {
         });
     }
 
+    /** Reads definitions of tables while no task changes one. H2 would show a table's columns without their types. */
+    public <T> T describe(HandleCallback<T, SQLException> work) {
+        return thread.call(() -> locked(DEFINITIONS.readLock(), work));
+    }
+
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
         start(DEFINITIONS.writeLock(), handle -> handle.execute(sql)).await();
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
-        boolean locks = config.dialect().losesRowsOfAlteredTables();
-        return thread.start(() -> {
-            if (locks) {
-                lock.lock();
-            }
-            try {
-                return withHandle(handle -> inTransaction(handle, work.asCallback()));
-            } finally {
-                if (locks) {
-                    lock.unlock();
-                }
-            }
-        })::get;
+        return thread.start(() -> locked(lock, handle -> inTransaction(handle, work.asCallback())))::get;
+    }
+
+    private <T> T locked(Lock lock, HandleCallback<T, SQLException> work) {
+        if (!config.dialect().losesRowsOfAlteredTables()) {
+            return withHandle(work);
+        }
+        lock.lock();
+        try {
+            return withHandle(work);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns whether a retry may help. */

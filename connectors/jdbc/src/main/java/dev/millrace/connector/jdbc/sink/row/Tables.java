@@ -253,7 +253,7 @@ public final class Tables {
     }
 
     private Optional<Catalog.Table> read(TableName wanted) {
-        return database.call(
+        return database.describe(
                 handle -> Optional.ofNullable(Catalog.find(handle.getConnection(), dialect, wanted, rules.types())));
     }
 }
