@@ -70,7 +70,7 @@ final class SettingsPage {
                 ## Streams jobs
 
                 They stand under `config:` of a job in a pipeline file, or are passed to `StreamsApplication`. Settings of Kafka clients
-                may be added, with `producer.`, `consumer.` or `admin.` in front for one kind of client.
+                may be added, with `producer.`, `consumer.` or `admin.` in front for one kind of client, and those of serdes with `serde.`.
 
                 """);
         definitions(Settings.definition(), "");
