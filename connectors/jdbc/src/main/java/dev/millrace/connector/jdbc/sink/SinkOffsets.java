@@ -112,7 +112,7 @@ final class SinkOffsets {
     }
 
     private Catalog.@Nullable Table find() {
-        return database.<Optional<Catalog.Table>>call(handle ->
+        return database.<Optional<Catalog.Table>>describe(handle ->
                         Optional.ofNullable(Catalog.find(handle.getConnection(), dialect, config.offsetsTable())))
                 .orElse(null);
     }
