@@ -44,8 +44,13 @@ class FeedPipelinesIT {
         System.setProperty("millrace.home", HOME.toString());
         System.setProperty(
                 "millrace.plugin.path",
-                Stream.of("csv", "datagen", "jdbc", "social")
-                        .map(name -> HOME + "/connectors/" + name + "/target/plugins")
+                Stream.of(
+                                "connectors/csv",
+                                "connectors/datagen",
+                                "connectors/jdbc",
+                                "connectors/social",
+                                "schemas/converter")
+                        .map(module -> HOME + "/" + module + "/target/plugins")
                         .collect(Collectors.joining(",")));
     }
 
