@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the schema of an envelope by its prefix: all bytes up to the colon before the payload. No prefix starts with
- * another, so only the last one that sorts before a record can match it. Thread-safe.
+ * another, so a record can match only its predecessor in byte order. Thread-safe.
  */
 final class ReadPrefixes {
 

@@ -185,7 +185,7 @@ public final class GroupedPolls implements SourceDelivery {
 
     @Override
     public synchronized void close(boolean failed) {
-        commitHeld(); // The polls before one that has failed are whole.
+        commitHeld(); // A failed poll leaves the earlier polls whole.
         delivery.close(failed || failure != null);
         if (!failed) {
             throwIfFailed();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A converter that knows a schema behaves as one that sees it for the first time. */
+/** A cached schema gives the same results as a new schema. */
 class KnownSchemasTest {
 
     private static final String INT8 = "{\"schema\":{\"type\":\"int8\"},\"payload\":";

@@ -29,7 +29,7 @@ final class ShardClient {
     private static final String EXCLUDE_VECTORS = "exclude_vectors";
     private static final Map<String, String> COMPLETE = Map.of("allow_partial_search_results", "false");
 
-    /** The target size of a page. A page of twice that size is given up. */
+    /** The target size of a page. A page is discarded at twice that size. */
     private static final int PAGE_BYTES = 2 << 20;
 
     /**

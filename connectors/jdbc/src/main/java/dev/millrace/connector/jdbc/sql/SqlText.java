@@ -21,7 +21,7 @@ public final class SqlText {
         return appendTime(text, time.toLocalTime()).toString();
     }
 
-    /** Starts a text with a date, whose year is given without a sign. */
+    /** Starts a text with a date. The year has no sign. */
     static StringBuilder date(int year, LocalDate date) {
         StringBuilder text = new StringBuilder(32);
         if (year > YEAR_MAX) {

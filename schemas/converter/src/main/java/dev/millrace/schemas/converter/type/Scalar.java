@@ -41,7 +41,7 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
         return of(avro, ConnectSchemas.described(derived(avro), avro));
     }
 
-    /** Returns the scalar for a Connect schema of the same type as the one that {@code avro} has. */
+    /** Returns the scalar for an Avro type and a Connect schema of the same type. */
     public static Scalar of(org.apache.avro.Schema avro, Schema schema) throws ValueException {
         LogicalType logical = LogicalType.of(schema);
         if (logical == LogicalType.CONNECT_DECIMAL) {

@@ -53,7 +53,7 @@ public enum StandardType {
         this.schema = schema.build();
     }
 
-    /** Returns the logical type of an Avro type. One that is unknown or does not fit is ignored, as Avro specifies. */
+    /** Returns the logical type of an Avro type. An unknown or unfit type is ignored, as Avro specifies. */
     static @Nullable StandardType of(org.apache.avro.Schema avro) {
         for (StandardType type : values()) {
             if (type.carrier == avro.getType() && type.avroName.equals(avro.getProp(Props.LOGICAL_TYPE))) {

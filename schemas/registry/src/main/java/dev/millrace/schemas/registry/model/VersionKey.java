@@ -3,7 +3,7 @@ package dev.millrace.schemas.registry.model;
 /** Names a version of a subject. Ordered by subject, then by version. */
 public record VersionKey(String subject, int version) implements Comparable<VersionKey> {
 
-    /** In place of a version: the highest one that is not deleted. */
+    /** Stands for the highest version that is not deleted. */
     public static final int LATEST = -1;
 
     /** Returns a key before all versions of the subject. */

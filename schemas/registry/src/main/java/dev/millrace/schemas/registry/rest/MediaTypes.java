@@ -24,7 +24,7 @@ final class MediaTypes {
         }
     }
 
-    /** Returns the type of the answer: the one that the header rates highest. */
+    /** Returns the media type with the highest rating in the header. */
     static String choose(@Nullable String accept) {
         if (accept == null || accept.isBlank()) {
             return PREFERRED;

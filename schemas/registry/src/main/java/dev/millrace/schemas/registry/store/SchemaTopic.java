@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the topic, and refuses an existing one that would lose schemas or their order. Any thread. */
+/** Creates the topic, and refuses an existing topic if it would lose schemas or their order. Any thread. */
 final class SchemaTopic {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaTopic.class);
@@ -76,7 +76,7 @@ final class SchemaTopic {
     /**
      * Checks the existing topic.
      *
-     * @throws LogException when it is unfit, or has replaced the one that was read so far
+     * @throws LogException when the topic is unfit, or was replaced after this process read it
      */
     void verify(Admin admin, Deadline deadline) {
         TopicDescription topic = deadline.await(
