@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Times;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueType;
@@ -37,6 +38,7 @@ public final class RowShape {
     private final Schema valueSchema;
     private final FieldSpec[] specs;
     private final Field[] fields;
+    private final FieldSetter[] setters;
     /** For each field the index of its column, or -1. */
     private final int[] columns;
 
@@ -79,6 +81,7 @@ public final class RowShape {
         }
         this.valueSchema = valueStruct.build();
         this.fields = valueSchema.fields().toArray(new Field[0]);
+        this.setters = FieldSetter.of(valueSchema.fields());
         for (String name : key.fields()) {
             this.keyFields.add(field(name, "key.fields"));
         }
@@ -137,7 +140,7 @@ public final class RowShape {
                         text);
             }
             if (fieldValue != null) {
-                value.put(fields[i], fieldValue);
+                setters[i].set(value, fieldValue);
             }
         }
         return value;

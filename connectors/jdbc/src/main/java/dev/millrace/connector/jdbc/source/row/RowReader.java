@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source.row;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Printable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -32,8 +32,7 @@ public final class RowReader {
 
     private record Slot(ResultColumn column, TypeMapping mapping) {}
 
-    /** @param fields have no names: {@code Struct.put} would build the text of an error from the name for each value */
-    private record Shape(List<Slot> slots, List<FieldType> types, List<Field> fields, Schema schema) {}
+    private record Shape(List<Slot> slots, List<FieldType> types, List<FieldSetter> setters, Schema schema) {}
 
     /** @param loss null for a value that no value of the field comes near */
     private record Warning(String column, @Nullable Loss loss) {}
@@ -108,7 +107,7 @@ public final class RowReader {
         }
         Struct struct = new Struct(shape.schema());
         for (int i = 0; i < values.length; i++) {
-            struct.put(shape.fields().get(i), values[i]);
+            shape.setters().get(i).set(struct, values[i]);
         }
         return struct;
     }
@@ -155,9 +154,6 @@ public final class RowReader {
             types.add(type);
             struct.field(column.name(), (column.optional() ? type.schema().optional() : type.schema()).build());
         }
-        List<Field> fields = struct.fields().stream()
-                .map(field -> new Field(null, field.index(), field.schema()))
-                .toList();
-        return new Shape(slots, types, fields, struct.build());
+        return new Shape(slots, types, List.of(FieldSetter.of(struct.fields())), struct.build());
     }
 }
