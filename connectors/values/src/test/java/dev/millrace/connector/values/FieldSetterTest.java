@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -41,5 +42,34 @@ class FieldSetterTest {
         assertThatThrownBy(() -> setters[0].set(order, null))
                 .isInstanceOf(DataException.class)
                 .hasMessageContaining("field: \"id\"");
+    }
+
+    @Test
+    void checks_a_value_after_others_that_fit() {
+        setters[0].set(order, 7L);
+        setters[0].set(order, 8L);
+
+        assertThatThrownBy(() -> setters[0].set(order, 9)).isInstanceOf(DataException.class);
+        assertThatThrownBy(() -> setters[0].set(order, null)).isInstanceOf(DataException.class);
+        assertThat(order.get("id")).isEqualTo(8L);
+    }
+
+    @Test
+    void checks_the_elements_of_each_list() {
+        Schema schema = SchemaBuilder.struct()
+                .field("ids", SchemaBuilder.array(Schema.INT64_SCHEMA).build())
+                .build();
+        FieldSetter ids = FieldSetter.of(schema.fields())[0];
+        ids.set(new Struct(schema), List.of(7L));
+
+        assertThatThrownBy(() -> ids.set(new Struct(schema), List.of("7"))).isInstanceOf(DataException.class);
+    }
+
+    /** Fails when a new release of Connect costs the quick way. */
+    @Test
+    void reaches_the_array_of_a_struct() {
+        setters[0].setUnchecked(order, "unchecked");
+
+        assertThat(order.get("id")).isEqualTo("unchecked");
     }
 }
