@@ -7,6 +7,7 @@ import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.RegistryRefusedException;
 import dev.millrace.schemas.client.RegistryUnavailableException;
 import dev.millrace.schemas.client.TopicSchemas;
+import dev.millrace.schemas.client.WireReader;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -35,7 +36,7 @@ public final class AvroConverter implements Converter, Versioned {
 
     private String part;
     private TopicWriters writers;
-    private TopicReaders readers;
+    private WireReader<SchemaAndValue> readers;
 
     public AvroConverter() {
         this(RegistryConfig::registry, System::currentTimeMillis);
@@ -60,14 +61,20 @@ public final class AvroConverter implements Converter, Versioned {
     public void configure(Map<String, ?> settings, boolean isKey) {
         AvroConverterConfig config = new AvroConverterConfig(settings);
         TopicSchemas schemas = new TopicSchemas(config, registries.apply(config), isKey);
-        part = isKey ? "key" : "value";
+        part = schemas.part();
         writers = new TopicWriters(
                 new Registration(schemas, clockMs), config.mapping(), config.getBoolean(RegistryConfig.AUTO_REGISTER));
-        readers = new TopicReaders(schemas, config.mapping());
+        readers = new WireReader<>(schemas, new PayloadReaders(schemas, config.mapping())::of);
     }
 
     @Override
     public byte @Nullable [] fromConnectData(String topic, @Nullable Schema schema, @Nullable Object value) {
+        return fromConnectData(topic, null, schema, value);
+    }
+
+    @Override
+    public byte @Nullable [] fromConnectData(
+            String topic, @Nullable Headers headers, @Nullable Schema schema, @Nullable Object value) {
         if (value == null) {
             return null;
         }
@@ -92,9 +99,7 @@ public final class AvroConverter implements Converter, Versioned {
             return SchemaAndValue.NULL;
         }
         try {
-            return readers.read(topic, headers, bytes);
-        } catch (ValueException e) {
-            throw new DataException("Topic " + topic + ": the " + part + " can't be read as Avro: " + e.getMessage());
+            return Objects.requireNonNull(readers.read(topic, headers, bytes));
         } catch (BadRecordException e) {
             throw new DataException(e.getMessage(), e);
         } catch (RegistryRefusedException | RegistryUnavailableException e) {

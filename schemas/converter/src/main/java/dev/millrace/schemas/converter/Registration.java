@@ -1,8 +1,8 @@
 package dev.millrace.schemas.converter;
 
 import dev.millrace.connector.values.Printable;
-import dev.millrace.schemas.client.BoundedCache;
 import dev.millrace.schemas.client.RegistryRefusedException;
+import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas;
 import dev.millrace.schemas.client.TopicSchemas.Writing;
 import dev.millrace.schemas.converter.write.Conflicts;
@@ -24,8 +24,6 @@ final class Registration {
     /** Other tasks may add versions between the look-up of the latest one and the registration. */
     private static final int ATTEMPTS_MAX = 5;
 
-    private record Use(String topic, Schema own) {}
-
     private static final class Refusal {
         @Nullable
         RegistryRefusedException error;
@@ -35,7 +33,7 @@ final class Registration {
 
     private final TopicSchemas schemas;
     private final LongSupplier clockMs;
-    private final BoundedCache<Use, Refusal> refusals = new BoundedCache<>();
+    private final TopicCache<Schema, Refusal> refusals = new TopicCache<>((topic, own) -> new Refusal());
 
     Registration(TopicSchemas schemas, LongSupplier clockMs) {
         this.schemas = schemas;
@@ -43,7 +41,7 @@ final class Registration {
     }
 
     Writing of(String topic, Schema own) {
-        Refusal refusal = refusals.get(new Use(topic, own), use -> new Refusal());
+        Refusal refusal = refusals.get(topic, own);
         if (refusal.error != null && clockMs.getAsLong() < refusal.untilMs) {
             throw refusal.error;
         }

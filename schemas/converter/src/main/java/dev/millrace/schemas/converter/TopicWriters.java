@@ -1,26 +1,27 @@
 package dev.millrace.schemas.converter;
 
 import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.client.BoundedCache;
+import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas.Writing;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import dev.millrace.schemas.converter.type.ValueWriter;
 import dev.millrace.schemas.converter.write.AvroSchemas;
 import dev.millrace.schemas.converter.write.RecordWriter;
+import java.util.Optional;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records, with one plan for each topic and Connect schema. Any thread, one at a time. */
 final class TopicWriters {
 
-    private record Use(String topic, @Nullable Schema schema, boolean wide) {}
-
     private final Registration registration;
     private final MappingOptions options;
     private final boolean registers;
-    private final BoundedCache<Use, Plan> plans = new BoundedCache<>();
+    private final TopicCache<Optional<Schema>, Plan> plans =
+            new TopicCache<>((topic, schema) -> new Plan(topic, schema.orElse(null), false));
     private final Output out = new Output();
 
     // Most records have the topic and the schema object of the one before. Equal schemas are slow to compare.
@@ -36,10 +37,8 @@ final class TopicWriters {
     @SuppressWarnings("ReferenceEquality")
     synchronized byte[] write(String topic, @Nullable Schema schema, Object value) throws ValueException {
         Plan plan = lastPlan;
-        if (plan == null || schema != lastSchema || !topic.equals(plan.use.topic())) {
-            plan = plans.get(new Use(topic, schema, false), Plan::new);
-            lastPlan = plan;
-            lastSchema = schema;
+        if (plan == null || schema != lastSchema || !topic.equals(plan.topic)) {
+            plan = lookUp(topic, schema);
         }
         try {
             return plan.write(value);
@@ -48,8 +47,17 @@ final class TopicWriters {
                 throw e;
             }
             // The rare value that only a wider Avro schema holds gets a version of its own. Any other fails again.
-            return plans.get(new Use(topic, schema, true), Plan::new).write(value);
+            return plan.wider().write(value);
         }
+    }
+
+    /** A connector may change a builder between two records, so a schema with one is looked up for each record. */
+    private Plan lookUp(String topic, @Nullable Schema schema) throws ValueException {
+        Schema built = schema == null ? null : ConnectSchemas.built(schema);
+        Plan plan = plans.get(topic, Optional.ofNullable(built));
+        lastPlan = plan;
+        lastSchema = built;
+        return plan;
     }
 
     private byte[] encode(ValueWriter writer, Object value) throws ValueException {
@@ -60,14 +68,19 @@ final class TopicWriters {
 
     private final class Plan {
 
-        private final Use use;
+        private final String topic;
+        private final @Nullable Schema schema;
+        private final boolean wide;
         private org.apache.avro.@Nullable Schema own;
         private @Nullable ValueWriter ownWriter;
         private @Nullable ValueWriter writer;
         private int id;
+        private @Nullable Plan wider;
 
-        Plan(Use use) {
-            this.use = use;
+        Plan(String topic, @Nullable Schema schema, boolean wide) {
+            this.topic = topic;
+            this.schema = schema;
+            this.wide = wide;
         }
 
         byte[] write(Object value) throws ValueException {
@@ -76,18 +89,24 @@ final class TopicWriters {
             return record;
         }
 
+        Plan wider() {
+            if (wider == null) {
+                wider = new Plan(topic, schema, true);
+            }
+            return wider;
+        }
+
         private ValueWriter prepare(Object value) throws ValueException {
             if (own == null || ownWriter == null) {
-                own = AvroSchemas.of(use.schema(), options, use.wide());
-                ownWriter = RecordWriter.of(use.schema(), own, options);
+                own = AvroSchemas.of(schema, options, wide);
+                ownWriter = RecordWriter.of(schema, own, options);
             }
             if (registers) {
                 // A value that is refused must not leave a version in the subject.
                 encode(ownWriter, value);
             }
-            Writing writing = registration.of(use.topic(), own);
-            writer =
-                    writing.schema().equals(own) ? ownWriter : RecordWriter.of(use.schema(), writing.schema(), options);
+            Writing writing = registration.of(topic, own);
+            writer = writing.schema().equals(own) ? ownWriter : RecordWriter.of(schema, writing.schema(), options);
             id = writing.id();
             return writer;
         }

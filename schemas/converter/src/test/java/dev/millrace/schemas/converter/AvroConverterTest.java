@@ -152,6 +152,25 @@ class AvroConverterTest {
                 .hasMessage("generalized.sum.type.support is not supported: remove the setting");
     }
 
+    @Test
+    void a_field_that_is_added_to_a_builder_between_two_records_is_written() {
+        SchemaBuilder growing = SchemaBuilder.struct().field("id", INT32_SCHEMA);
+        topic.write(new Struct(growing).put("id", 1));
+        growing.field("note", SchemaBuilder.string().optional());
+
+        byte[] record = topic.write(new Struct(growing).put("id", 2).put("note", "hi"));
+
+        assertThat(topic.read(record).value()).hasToString("Struct{id=2,note=hi}");
+    }
+
+    @Test
+    void a_builder_that_holds_itself_is_refused() {
+        SchemaBuilder node = SchemaBuilder.struct().optional();
+        node.field("next", node);
+
+        assertRefused(new Struct(node), "nested more than 200 levels");
+    }
+
     private void assertRefused(Struct row, String reason) {
         assertThatThrownBy(() -> topic.write(row))
                 .isInstanceOf(DataException.class)

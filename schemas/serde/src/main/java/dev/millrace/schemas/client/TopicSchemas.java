@@ -1,18 +1,14 @@
 package dev.millrace.schemas.client;
 
-import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the schemas for the keys or the values of topics. It asks the registry once for each; later calls return the same
- * objects. Any thread.
+ * Finds the schemas for the keys or the values of topics. Any thread.
  *
  * <p>A call fails with {@link BadRecordException}, {@link RegistryRefusedException} or {@link RegistryUnavailableException}.
  */
@@ -24,28 +20,12 @@ public final class TopicSchemas {
      */
     public record Writing(int id, Schema schema) {}
 
-    /** The schema that a record was written with, and the index of its payload's first byte. */
-    public record Reading(Schema schema, int payloadOffset) {}
-
-    private record Use(String topic, Schema schema) {}
-
-    private record RecentWriting(String topic, Schema own, Writing writing) {}
-
-    private record RecentReading(byte[] tag, Reading reading) {}
-
-    /** A power of two. */
-    private static final int RECENT_SLOTS = 256;
-
     private final RegistryConfig config;
     private final Registry registry;
     private final boolean isKey;
     private final SubjectNameStrategy strategy;
-    private final BoundedCache<Use, Writing> writings = new BoundedCache<>();
-    private final BoundedCache<Object, Schema> schemasByName = new BoundedCache<>();
-
-    // These spare a hit the cache's key. Their entries are immutable, so a race costs only a look into the cache.
-    private final @Nullable RecentWriting[] recentWritings = new RecentWriting[RECENT_SLOTS];
-    private final @Nullable RecentReading[] recentReadings = new RecentReading[RECENT_SLOTS];
+    private final TopicCache<Schema, Writing> writings =
+            new TopicCache<>((topic, own) -> naming(topic, () -> choose(topic, own)));
 
     public TopicSchemas(RegistryConfig config, boolean isKey) {
         this(config, config.registry(), isKey);
@@ -59,40 +39,14 @@ public final class TopicSchemas {
         this.strategy = SubjectNameStrategy.of(setting, config.getString(setting));
     }
 
-    /** Returns the id and schema for a record of the schema {@code own}. Registers it, if the settings say so. */
+    /** Returns the id and schema for a record of the schema {@code own}. Registers it once, if the settings say so. */
     public Writing forWriting(String topic, Schema own) {
-        int slot = (31 * topic.hashCode() + System.identityHashCode(own)) & (RECENT_SLOTS - 1);
-        RecentWriting recent = recentWritings[slot];
-        if (recent == null || !isSame(recent.own(), own) || !recent.topic().equals(topic)) {
-            Writing writing = writings.get(new Use(topic, own), use -> naming(topic, () -> choose(topic, own)));
-            recent = new RecentWriting(topic, own, writing);
-            recentWritings[slot] = recent;
-        }
-        return recent.writing();
+        return writings.get(topic, own);
     }
 
-    /** Returns the schema that a record's header or first bytes name. */
-    public Reading forReading(String topic, @Nullable Headers headers, byte[] record) {
-        Header header =
-                headers == null ? null : headers.lastHeader(isKey ? WireFormat.KEY_HEADER : WireFormat.VALUE_HEADER);
-        byte[] headerTag = header == null ? null : header.value();
-        boolean inHeader = headerTag != null;
-        byte[] tagged = headerTag != null ? headerTag : record;
-        int tagLength = WireFormat.tagLength(tagged);
-        if (tagLength == 0) {
-            throw new BadRecordException(topic, untagged(inHeader, record));
-        }
-        int payloadOffset = inHeader ? 0 : tagLength;
-        int slot = tagged[tagLength - 1] & (RECENT_SLOTS - 1);
-        RecentReading recent = recentReadings[slot];
-        if (recent == null
-                || recent.reading().payloadOffset() != payloadOffset
-                || !Arrays.equals(recent.tag(), 0, recent.tag().length, tagged, 0, tagLength)) {
-            Schema schema = schemasByName.get(WireFormat.name(tagged), name -> naming(topic, () -> fetch(topic, name)));
-            recent = new RecentReading(Arrays.copyOf(tagged, tagLength), new Reading(schema, payloadOffset));
-            recentReadings[slot] = recent;
-        }
-        return recent.reading();
+    /** Returns the schema that a record names by its id or GUID. The caller keeps the result. */
+    Schema writtenSchema(String topic, Object name) {
+        return naming(topic, () -> fetch(topic, name));
     }
 
     /**
@@ -111,6 +65,11 @@ public final class TopicSchemas {
     /** Returns the latest version of the subject that a schema belongs to. Asks the registry each time. */
     public Schema latestSchema(String topic, Schema schema) {
         return naming(topic, () -> latest(subject(topic, schema)).schema());
+    }
+
+    /** Returns "key" or "value". */
+    public String part() {
+        return isKey ? "key" : "value";
     }
 
     private Writing choose(String topic, Schema own) {
@@ -187,19 +146,6 @@ public final class TopicSchemas {
         return SchemaLinker.link(registry, stored, "schema " + name);
     }
 
-    private String untagged(boolean inHeader, byte[] record) {
-        if (inHeader) {
-            return "the header with the schema of the " + part() + " has no id or GUID: correct its writer";
-        }
-        boolean json = record.length > 0 && (record[0] == '{' || record[0] == '[' || record[0] == '"');
-        return "the " + part() + " is not Avro with a schema id (unknown magic byte)"
-                + (json ? ", and looks like JSON" : "") + ": read it in the format that it was written in";
-    }
-
-    private String part() {
-        return isKey ? "key" : "value";
-    }
-
     /** Adds the topic to the registry's errors. */
     private static <T> T naming(String topic, Supplier<T> call) {
         try {
@@ -210,10 +156,5 @@ public final class TopicSchemas {
         } catch (RegistryUnavailableException e) {
             throw new RegistryUnavailableException("Topic " + topic + ": " + e.getMessage(), e.getCause());
         }
-    }
-
-    /** {@link Schema#equals} allocates, and walks both schemas. */
-    private static boolean isSame(Object one, Object other) {
-        return one == other;
     }
 }

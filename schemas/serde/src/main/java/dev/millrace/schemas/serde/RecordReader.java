@@ -1,8 +1,8 @@
 package dev.millrace.schemas.serde;
 
 import dev.millrace.schemas.client.BadRecordException;
-import dev.millrace.schemas.client.BoundedCache;
 import dev.millrace.schemas.client.TopicSchemas;
+import dev.millrace.schemas.client.WireReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -24,20 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordReader {
 
-    private record Use(String topic, Schema written) {}
-
     private final SerdeConfig config;
     private final TopicSchemas schemas;
     private final @Nullable Class<?> readerClass;
     private final boolean failsOnTrailingData;
     private final ClassLoader loader = Utils.getContextOrKafkaClassLoader();
-    private final BoundedCache<Use, DatumReader<Object>> readers = new BoundedCache<>();
+    private final WireReader<Object> wire;
 
     RecordReader(SerdeConfig config, boolean isKey) {
         this.config = config;
         schemas = new TopicSchemas(config, isKey);
         readerClass = config.readerClass(isKey);
         failsOnTrailingData = config.getBoolean(SerdeConfig.FAIL_ON_TRAILING_DATA);
+        wire = new WireReader<>(schemas, this::payloadReader);
     }
 
     /** Returns a new model for generic records. Avro's fast reader is off: it builds itself at the first record, without a lock. */
@@ -47,13 +46,19 @@ final class RecordReader {
 
     @Nullable
     Object read(String topic, @Nullable Headers headers, byte[] record) {
-        TopicSchemas.Reading reading = schemas.forReading(topic, headers, record);
-        Schema written = reading.schema();
-        int offset = reading.payloadOffset();
+        return wire.read(topic, headers, record);
+    }
+
+    private WireReader.PayloadReader<Object> payloadReader(String topic, Schema written) {
         if (written.getType() == Schema.Type.BYTES && readerClass == null) {
-            return Arrays.copyOfRange(record, offset, record.length);
+            return (record, offset) -> Arrays.copyOfRange(record, offset, record.length);
         }
-        DatumReader<Object> reader = readers.get(new Use(topic, written), this::reader);
+        DatumReader<Object> reader = datumReader(topic, written);
+        return (record, offset) -> decode(topic, written, reader, record, offset);
+    }
+
+    private @Nullable Object decode(
+            String topic, Schema written, DatumReader<Object> reader, byte[] record, int offset) {
         BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(record, offset, record.length - offset, null);
         try {
             Object datum = reader.read(null, decoder);
@@ -76,27 +81,26 @@ final class RecordReader {
         }
     }
 
-    private DatumReader<Object> reader(Use use) {
-        Schema written = use.written();
-        Class<?> type = readerClass != null ? readerClass : generatedClass(use);
+    private DatumReader<Object> datumReader(String topic, Schema written) {
+        Class<?> type = readerClass != null ? readerClass : generatedClass(topic, written);
         if (type == null) {
             return new GenericDatumReader<>(
-                    written, schemas.readerSchema(use.topic(), written), config.withLogicalTypes(genericModel()));
+                    written, schemas.readerSchema(topic, written), config.withLogicalTypes(genericModel()));
         }
         var model = new GeneratedClasses(type);
         return new SpecificDatumReader<>(written, model.getSchema(type), model);
     }
 
     /** Returns the class with the name of the written schema, or null if the value is read as a generic one. */
-    private @Nullable Class<?> generatedClass(Use use) {
-        if (!config.getBoolean(SerdeConfig.SPECIFIC_READER) || !GeneratedClasses.isNamed(use.written())) {
+    private @Nullable Class<?> generatedClass(String topic, Schema written) {
+        if (!config.getBoolean(SerdeConfig.SPECIFIC_READER) || !GeneratedClasses.isNamed(written)) {
             return null;
         }
-        Class<?> type = GeneratedClasses.find(use.written(), loader);
+        Class<?> type = GeneratedClasses.find(written, loader);
         if (type == null) {
             throw new BadRecordException(
-                    use.topic(),
-                    "the schema " + use.written().getFullName()
+                    topic,
+                    "the schema " + written.getFullName()
                             + " has no generated class: add it to the class path, or name the class in "
                             + SerdeConfig.VALUE_TYPE
                             + " or " + SerdeConfig.KEY_TYPE);

@@ -1,7 +1,7 @@
 package dev.millrace.schemas.serde;
 
 import dev.millrace.schemas.client.BadRecordException;
-import dev.millrace.schemas.client.BoundedCache;
+import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas;
 import dev.millrace.schemas.client.WireFormat;
 import java.io.ByteArrayOutputStream;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericContainer;
 import org.apache.avro.generic.GenericDatumReader;
@@ -21,6 +20,7 @@ import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,40 +41,41 @@ final class RecordWriter {
             byte[].class, BYTES);
 
     /**
-     * Writes the values of one schema.
+     * Writes the values of one topic and schema.
      *
-     * @param schema the schema as the registry gets it
-     * @param resolutions by the registry's schema, where that is another
+     * @param resolution null if the registry's schema is the values' own
      */
-    private record Encoding(Schema schema, DatumWriter<Object> writer, BoundedCache<Schema, Resolution> resolutions) {}
+    private record Plan(
+            TopicSchemas.Writing target,
+            DatumWriter<Object> writer,
+            @Nullable Resolution resolution) {}
 
     /** Reads a payload as another schema, and writes it in that one. */
     private record Resolution(DatumReader<Object> reader, DatumWriter<Object> writer) {}
 
     private final TopicSchemas schemas;
     private final boolean removesJavaProperties;
-    private final BoundedCache<Schema, Encoding> generic = new BoundedCache<>();
-    private final BoundedCache<Schema, Encoding> generated = new BoundedCache<>();
-    private final Function<Schema, Encoding> genericEncoding;
+    private final TopicCache<Schema, Plan> generic;
+    private final TopicCache<Class<?>, TopicCache<Schema, Plan>> generated;
 
     RecordWriter(SerdeConfig config, boolean isKey) {
         schemas = new TopicSchemas(config, isKey);
         removesJavaProperties = config.getBoolean(SerdeConfig.REMOVE_JAVA_PROPERTIES);
-        SpecificData model = config.withLogicalTypes(new SpecificData());
-        genericEncoding = schema -> encoding(schema, model);
+        generic = plans(config.withLogicalTypes(new SpecificData()));
+        generated = new TopicCache<>((topic, type) -> plans(SpecificData.getForClass(type)));
     }
 
     byte[] write(String topic, Object value) {
-        Encoding own = value instanceof SpecificRecord record
-                ? generated.get(
-                        record.getSchema(), schema -> encoding(schema, SpecificData.getForClass(record.getClass())))
-                : generic.get(schemaOf(topic, value), genericEncoding);
-        TopicSchemas.Writing target = schemas.forWriting(topic, own.schema());
+        TopicCache<Schema, Plan> plans =
+                value instanceof SpecificRecord ? generated.get(topic, value.getClass()) : generic;
+        Plan plan = plans.get(topic, schemaOf(topic, value));
+        TopicSchemas.Writing target = plan.target();
+        Resolution resolution = plan.resolution();
         Object datum = value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value;
         try {
-            byte[] record = target.schema().equals(own.schema())
-                    ? encode(own.schema(), own.writer(), datum)
-                    : resolve(own, target.schema(), datum);
+            byte[] record = resolution == null
+                    ? encode(target.schema(), plan.writer(), datum)
+                    : encode(target.schema(), resolution.writer(), resolve(plan.writer(), resolution, datum));
             WireFormat.writePrefix(record, target.id());
             return record;
         } catch (ExactWriter.Mismatch e) {
@@ -88,23 +89,26 @@ final class RecordWriter {
         }
     }
 
-    private Encoding encoding(Schema schema, SpecificData model) {
-        Schema registered = removesJavaProperties
-                ? new Schema.Parser()
-                        .setValidateDefaults(false)
-                        .parse(schema.toString().replace(",\"avro.java.string\":\"String\"", ""))
-                : schema;
-        return new Encoding(registered, new ExactWriter(schema, model), new BoundedCache<>());
+    private TopicCache<Schema, Plan> plans(SpecificData model) {
+        return new TopicCache<>((topic, schema) -> {
+            Schema own = removesJavaProperties ? withoutJavaProperties(schema) : schema;
+            TopicSchemas.Writing target = schemas.forWriting(topic, own);
+            Resolution resolution = target.schema().equals(own) ? null : resolution(own, target.schema());
+            return new Plan(target, new ExactWriter(schema, model), resolution);
+        });
+    }
+
+    private static Schema withoutJavaProperties(Schema schema) {
+        return new Schema.Parser()
+                .setValidateDefaults(false)
+                .parse(schema.toString().replace(",\"avro.java.string\":\"String\"", ""));
     }
 
     /** Fields are matched by name. A writer for the target alone would take them by their positions. */
-    private static byte[] resolve(Encoding own, Schema target, Object datum) throws IOException {
-        Resolution resolution = own.resolutions().get(target, unused -> resolution(own.schema(), target));
+    private static Object resolve(DatumWriter<Object> own, Resolution resolution, Object datum) throws IOException {
         var payload = new ByteArrayOutputStream(RECORD_BYTES_EXPECTED);
-        own.writer().write(datum, EncoderFactory.get().directBinaryEncoder(payload, null));
-        Object resolved =
-                resolution.reader().read(null, DecoderFactory.get().binaryDecoder(payload.toByteArray(), null));
-        return encode(target, resolution.writer(), resolved);
+        own.write(datum, EncoderFactory.get().directBinaryEncoder(payload, null));
+        return resolution.reader().read(null, DecoderFactory.get().binaryDecoder(payload.toByteArray(), null));
     }
 
     private static Resolution resolution(Schema own, Schema target) {

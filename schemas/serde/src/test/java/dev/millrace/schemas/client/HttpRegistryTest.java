@@ -80,8 +80,11 @@ class HttpRegistryTest {
         answers.add(new Answer(200, """
                 {"schema":"{\\"type\\":\\"fixed\\",\\"name\\":\\"F\\",\\"size\\":2}"}"""));
 
-        var reading = client("http://" + address, Map.of())
-                .forReading("t", new RecordHeaders().add("__value_schema_id", tag), new byte[] {0});
+        var reading = Reading.of(
+                client("http://" + address, Map.of()),
+                "t",
+                new RecordHeaders().add("__value_schema_id", tag),
+                new byte[] {0});
 
         assertThat(reading.payloadOffset()).isZero();
         assertThat(reading.schema().getTypes().get(1).getFixedSize()).isEqualTo(2);
@@ -103,7 +106,7 @@ class HttpRegistryTest {
                         client(url, Map.of("bearer.auth.token", "abc")))
                 .forEach(schemas -> {
                     answers.add(new Answer(200, LONG_ANSWER));
-                    schemas.forReading("t", null, RECORD);
+                    Reading.of(schemas, "t", null, RECORD);
                 });
 
         assertThat(logins).containsExactly("Basic YW5uOnBAc3Mr", "Basic YW5uOnBAc3Mr", "Bearer abc");
@@ -114,7 +117,7 @@ class HttpRegistryTest {
         answers.addAll(List.of(new Answer(503, ""), new Answer(200, LONG_ANSWER), new Answer(200, "{\"id\":7}")));
         TopicSchemas schemas = client("http://" + address + "/a, http://" + address + "/b", Map.of("max.retries", 0));
 
-        schemas.forReading("t", null, RECORD);
+        Reading.of(schemas, "t", null, RECORD);
         schemas.forWriting("t", LONG);
 
         assertThat(requests).extracting(request -> request.split("/")[1]).containsExactly("a", "b", "b");
@@ -124,13 +127,13 @@ class HttpRegistryTest {
     void retries_and_then_reports_an_outage_that_it_does_not_remember() {
         TopicSchemas schemas = client("http://ann:secret@" + address, Map.of("max.retries", 2));
 
-        assertThatThrownBy(() -> schemas.forReading("t", null, RECORD))
+        assertThatThrownBy(() -> Reading.of(schemas, "t", null, RECORD))
                 .isInstanceOf(RegistryUnavailableException.class)
                 .hasMessageStartingWith("Topic t: the schema registry at http://" + address + " is unavailable")
                 .hasMessageNotContaining("secret");
         answers.addAll(List.of(new Answer(429, ""), new Answer(500, ""), new Answer(200, LONG_ANSWER)));
 
-        assertThat(schemas.forReading("t", null, RECORD).schema()).isEqualTo(LONG);
+        assertThat(Reading.of(schemas, "t", null, RECORD).schema()).isEqualTo(LONG);
     }
 
     @ParameterizedTest
@@ -144,8 +147,7 @@ class HttpRegistryTest {
     void tells_a_bad_record_from_a_refusal_and_an_outage(int status, String body, String kind, String text) {
         answers.add(new Answer(status, body));
 
-        assertThatThrownBy(() ->
-                        client("http://" + address, Map.of("max.retries", 0)).forReading("t", null, RECORD))
+        assertThatThrownBy(() -> Reading.of(client("http://" + address, Map.of("max.retries", 0)), "t", null, RECORD))
                 .hasMessageContaining(text)
                 .extracting(error -> error.getClass().getSimpleName())
                 .isEqualTo(kind);
@@ -172,10 +174,10 @@ class HttpRegistryTest {
                 "schema.registry.ssl.truststore.password",
                 "changeit");
 
-        assertThatThrownBy(() -> client(url, Map.of()).forReading("t", null, RECORD))
+        assertThatThrownBy(() -> Reading.of(client(url, Map.of()), "t", null, RECORD))
                 .isInstanceOf(RegistryRefusedException.class)
                 .hasMessageContaining("is not trusted");
-        assertThat(client(url, trust).forReading("t", null, RECORD).schema()).isEqualTo(LONG);
+        assertThat(Reading.of(client(url, trust), "t", null, RECORD).schema()).isEqualTo(LONG);
     }
 
     private void serveTls(Path store) throws Exception {

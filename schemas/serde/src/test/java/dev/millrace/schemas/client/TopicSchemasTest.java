@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import dev.millrace.schemas.client.StoredSchema.Reference;
-import dev.millrace.schemas.client.TopicSchemas.Reading;
 import dev.millrace.schemas.client.TopicSchemas.Writing;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
@@ -107,21 +106,22 @@ class TopicSchemasTest {
     @Test
     void reads_the_id_from_the_prefix_or_from_a_header() {
         int id = registry.register("orders-value", ORDER.toString(), false);
-        TopicSchemas schemas = values(Map.of());
-        var headers = new RecordHeaders().add(WireFormat.VALUE_HEADER, tag(id));
+        WireReader<Reading> reader = Reading.reader(values(Map.of()));
+        var headers = new RecordHeaders().add("__value_schema_id", tag(id));
 
-        assertThat(schemas.forReading("orders", null, tag(id))).isEqualTo(new Reading(ORDER, 5));
-        assertThat(schemas.forReading("orders", headers, new byte[] {2})).isEqualTo(new Reading(ORDER, 0));
+        assertThat(reader.read("orders", null, tag(id))).isEqualTo(new Reading(ORDER, 5));
+        assertThat(reader.read("orders", headers, new byte[] {2})).isEqualTo(new Reading(ORDER, 0));
     }
 
     @Test
     void tells_more_schemas_apart_than_its_caches_hold() {
         TopicSchemas schemas = values(Map.of());
+        WireReader<Reading> reader = Reading.reader(schemas);
         for (int round = 0; round < 2; round++) {
             for (int size = 1; size <= 1_100; size++) {
                 Schema fixed = Schema.createFixed("F", null, null, size);
                 int id = schemas.forWriting("t", fixed).id();
-                assertThat(schemas.forReading("t", null, tag(id)).schema()).isEqualTo(fixed);
+                assertThat(reader.read("t", null, tag(id)).schema()).isEqualTo(fixed);
             }
         }
     }
@@ -136,7 +136,7 @@ class TopicSchemasTest {
                 record("Order", "Line", "Money"),
                 List.of(new Reference("line", 1), new Reference("money", 1)));
 
-        Schema order = values(Map.of()).forReading("orders", null, tag(id)).schema();
+        Schema order = Reading.of(values(Map.of()), "orders", null, tag(id)).schema();
 
         assertThat(order.getField("a").schema().getField("b").schema().getFixedSize())
                 .isEqualTo(8);
@@ -158,7 +158,7 @@ class TopicSchemasTest {
                         "names schema 77, which the registry lacks",
                         tag(proto),
                         "of type PROTOBUF")
-                .forEach((bytes, problem) -> assertThatThrownBy(() -> schemas.forReading("orders", null, bytes))
+                .forEach((bytes, problem) -> assertThatThrownBy(() -> Reading.of(schemas, "orders", null, bytes))
                         .isInstanceOf(BadRecordException.class)
                         .hasMessageStartingWith("Topic orders: ")
                         .hasMessageContaining(problem));
@@ -169,14 +169,15 @@ class TopicSchemasTest {
         TopicSchemas schemas = values(Map.of());
         byte[] record = tag(schemas.forWriting("orders", ORDER).id());
         var headers = new RecordHeaders();
-        schemas.forReading("orders", headers, record);
+        var reader = new WireReader<Schema>(schemas, (topic, schema) -> (bytes, offset) -> schema);
+        reader.read("orders", headers, record);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         int calls = 100_000;
 
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < calls; i++) {
             schemas.forWriting("orders", ORDER);
-            schemas.forReading("orders", headers, record);
+            reader.read("orders", headers, record);
         }
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(calls);

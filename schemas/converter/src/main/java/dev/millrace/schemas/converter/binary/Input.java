@@ -52,8 +52,14 @@ public final class Input {
     }
 
     public long readLong() throws ValueException {
-        long zigzag = 0;
-        for (int shift = 0; ; shift += 7) {
+        int first = bytes[take(1)];
+        return first >= 0 ? (first >>> 1) ^ -(first & 1) : readLong(first);
+    }
+
+    /** Reads the rest of a number of several bytes. Most lengths and indexes have one. */
+    private long readLong(int first) throws ValueException {
+        long zigzag = first & 0x7f;
+        for (int shift = 7; ; shift += 7) {
             byte next = bytes[take(1)];
             if (shift == 63 && (next & 0xfe) != 0) {
                 throw damaged("a number has more than 64 bits");

@@ -43,7 +43,13 @@ public final class Output {
     /** Writes an int, a long, a length, a count or an index. */
     public void writeLong(long value) {
         reserve(VARINT_BYTES_MAX);
-        size += BinaryData.encodeLong(value, bytes, size);
+        long zigzag = (value << 1) ^ (value >> 63);
+        int end = size;
+        for (; (zigzag & ~0x7fL) != 0; zigzag >>>= 7) {
+            bytes[end++] = (byte) (zigzag | 0x80);
+        }
+        bytes[end] = (byte) zigzag;
+        size = end + 1;
     }
 
     public void writeFloat(float value) {
@@ -126,7 +132,11 @@ public final class Output {
 
     private void reserve(int length) {
         if (length > bytes.length - size) {
-            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, length), 2 * bytes.length));
+            grow(length);
         }
+    }
+
+    private void grow(int length) {
+        bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, length), 2 * bytes.length));
     }
 }

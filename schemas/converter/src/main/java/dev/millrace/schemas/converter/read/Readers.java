@@ -1,5 +1,6 @@
 package dev.millrace.schemas.converter.read;
 
+import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.JsonWriter;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.ValueException;
@@ -104,7 +105,8 @@ final class Readers {
         }
         enclosing.remove(type.getFullName());
         var schema = ConnectSchemas.withParameters(struct(ConnectSchemas.name(type), fields), docs);
-        Decoding decoding = new Decoding(ConnectSchemas.described(schema, type), fieldsReader(fields));
+        Decoding decoding =
+                new Decoding(ConnectSchemas.described(schema, type), new StructReader(schema, fields.values()));
         self.set(decoding);
         return decoding;
     }
@@ -116,33 +118,6 @@ final class Readers {
                         : of(field.schema());
         var schema = ConnectSchemas.plusParameters(decoding.schema(), ConnectSchemas.carriedParameters(field));
         return Defaults.ofField(decoding.with(schema), field);
-    }
-
-    private static ValueReader fieldsReader(Map<String, Decoding> fields) {
-        String[] names = fields.keySet().toArray(String[]::new);
-        ValueReader[] readers = fields.values().stream().map(Decoding::reader).toArray(ValueReader[]::new);
-        Field[] slots = slots(fields);
-        return (in, schema) -> {
-            Struct struct = new Struct(schema);
-            for (int i = 0; i < slots.length; i++) {
-                try {
-                    Object value = readers[i].read(in, slots[i].schema());
-                    if (value != null) {
-                        struct.put(slots[i], value);
-                    }
-                } catch (ValueException e) {
-                    throw e.in(names[i]);
-                }
-            }
-            return struct;
-        };
-    }
-
-    /** Returns fields without names: {@code Struct.put} would build the text of an error from the name for each value. */
-    private static Field[] slots(Map<String, Decoding> fields) {
-        List<Field> slots = new ArrayList<>();
-        fields.values().forEach(field -> slots.add(new Field(null, slots.size(), field.schema())));
-        return slots.toArray(Field[]::new);
     }
 
     /** A {@code SchemaBuilder} refuses a field with an empty name. */
@@ -243,14 +218,18 @@ final class Readers {
             fields.put(hasFullNames ? member.getFullName() : member.getName(), decoding.with(schema));
         }
         List<Decoding> decodings = List.copyOf(fields.values());
-        Field[] slots = slots(fields);
+        ConnectSchema struct = struct(Props.UNION, fields);
+        FieldSetter[] setters = FieldSetter.of(struct.fields());
         int[] slotOfBranch = branches.stream().mapToInt(members::indexOf).toArray();
-        return new Decoding(ConnectSchemas.optional(struct(Props.UNION, fields), isOptional), (in, schema) -> {
+        return new Decoding(ConnectSchemas.optional(struct, isOptional), (in, schema) -> {
             int index = in.readIndex(slotOfBranch.length);
             int slot = slotOfBranch[index];
-            return slot < 0
-                    ? nothing(isOptional && branches.get(index).getType() == Schema.Type.NULL)
-                    : new Struct(schema).put(slots[slot], decodings.get(slot).read(in));
+            if (slot < 0) {
+                return nothing(isOptional && branches.get(index).getType() == Schema.Type.NULL);
+            }
+            Struct union = new Struct(schema);
+            setters[slot].setUnchecked(union, decodings.get(slot).read(in));
+            return union;
         });
     }
 

@@ -1,12 +1,17 @@
 package dev.millrace.schemas.converter.type;
 
 import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.converter.binary.Input;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.avro.JsonProperties;
 import org.apache.kafka.connect.data.ConnectSchema;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +37,11 @@ public final class ConnectSchemas {
         Map<String, String> parameters = new LinkedHashMap<>(parameters(schema));
         parameters.putAll(more);
         return withParameters(schema, parameters);
+    }
+
+    /** Returns a schema that has no builder in it: the given one, or a copy with the present state of each. */
+    public static Schema built(Schema schema) throws ValueException {
+        return hasBuilder(schema, 0) ? build(schema, 0) : schema;
     }
 
     public static Map<String, String> parameters(Schema schema) {
@@ -87,6 +97,57 @@ public final class ConnectSchemas {
         return schema.type() == Schema.Type.STRUCT && Props.UNION.equals(schema.name());
     }
 
+    private static boolean hasBuilder(Schema schema, int depth) throws ValueException {
+        if (!(schema instanceof ConnectSchema)) {
+            return true;
+        }
+        requireDepth(depth);
+        if (schema.type() == Schema.Type.STRUCT) {
+            for (Field field : schema.fields()) {
+                if (hasBuilder(field.schema(), depth + 1)) {
+                    return true;
+                }
+            }
+        }
+        return (schema.type() == Schema.Type.MAP && hasBuilder(schema.keySchema(), depth + 1))
+                || (hasElements(schema) && hasBuilder(schema.valueSchema(), depth + 1));
+    }
+
+    private static Schema build(@Nullable Schema schema, int depth) throws ValueException {
+        if (schema == null) {
+            throw new ValueException("lacks the schema of its elements");
+        }
+        requireDepth(depth);
+        List<Field> fields = new ArrayList<>();
+        if (schema.type() == Schema.Type.STRUCT) {
+            for (Field field : schema.fields()) {
+                fields.add(new Field(field.name(), field.index(), build(field.schema(), depth + 1)));
+            }
+        }
+        return new ConnectSchema(
+                schema.type(),
+                schema.isOptional(),
+                schema.defaultValue(),
+                schema.name(),
+                schema.version(),
+                schema.doc(),
+                schema.parameters() == null ? null : new LinkedHashMap<>(schema.parameters()),
+                fields,
+                schema.type() == Schema.Type.MAP ? build(schema.keySchema(), depth + 1) : null,
+                hasElements(schema) ? build(schema.valueSchema(), depth + 1) : null);
+    }
+
+    /** A builder can hold itself. */
+    private static void requireDepth(int depth) throws ValueException {
+        if (depth >= Input.DEPTH_MAX) {
+            throw Input.tooDeep();
+        }
+    }
+
+    private static boolean hasElements(Schema schema) {
+        return schema.type() == Schema.Type.MAP || schema.type() == Schema.Type.ARRAY;
+    }
+
     private static Schema copy(
             Schema schema, boolean optional, @Nullable Object defaultValue, Map<String, String> parameters) {
         return create(schema, optional, defaultValue, schema.name(), schema.version(), schema.doc(), parameters);
@@ -111,6 +172,6 @@ public final class ConnectSchemas {
                 parameters.isEmpty() ? null : Collections.unmodifiableMap(parameters),
                 type == Schema.Type.STRUCT ? shape.fields() : null,
                 type == Schema.Type.MAP ? shape.keySchema() : null,
-                type == Schema.Type.MAP || type == Schema.Type.ARRAY ? shape.valueSchema() : null);
+                hasElements(shape) ? shape.valueSchema() : null);
     }
 }

@@ -4,14 +4,11 @@ import static dev.millrace.schemas.converter.type.ValueWriter.as;
 import static org.apache.avro.Schema.Type.ENUM;
 import static org.apache.avro.Schema.Type.FIXED;
 
-import dev.millrace.connector.values.Conversions;
 import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.schemas.converter.binary.Input;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -22,10 +19,8 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** An Avro type without parts: its Connect schema, its reading and its writing. */
-@SuppressWarnings("JavaUtilDate") // Connect's logical types are java.util.Date by contract.
 public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
 
-    private static final long MS_PER_DAY = 86_400_000;
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern DURATION_TEXT = Pattern.compile("P(\\d{1,10})M(\\d{1,10})DT(\\d{1,7})\\.(\\d{3})S");
 
@@ -51,26 +46,19 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
             return Decimals.big(schema);
         }
         if (logical == LogicalType.CONNECT_DATE) {
-            return date(schema);
+            return primitive(schema, Primitive.DATE);
         }
         if (logical == LogicalType.CONNECT_TIME) {
-            return new Scalar(
-                    schema,
-                    (in, own) -> new Date(timeOfDay(in.readInt())),
-                    (value, out) ->
-                            out.writeLong(timeOfDay(as(Date.class, value).getTime())));
+            return primitive(schema, Primitive.TIME);
         }
         if (logical == LogicalType.CONNECT_TIMESTAMP) {
-            return new Scalar(
-                    schema,
-                    (in, own) -> new Date(in.readLong()),
-                    (value, out) -> out.writeLong(as(Date.class, value).getTime()));
+            return primitive(schema, Primitive.TIMESTAMP);
         }
         if (avro.getType() == ENUM) {
             return symbol(avro, schema);
         }
         if (avro.getType() != FIXED) {
-            return primitive(schema);
+            return primitive(schema, Primitive.valueOf(schema.type().name()));
         }
         if (schema.type() == Schema.Type.BYTES) {
             return fixed(avro.getFixedSize(), schema);
@@ -119,64 +107,8 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
         return schema;
     }
 
-    private static Scalar primitive(Schema schema) {
-        return switch (schema.type()) {
-            case BOOLEAN ->
-                new Scalar(
-                        schema,
-                        (in, own) -> in.readBoolean(),
-                        (value, out) -> out.writeBoolean(as(Boolean.class, value)));
-            case INT8 ->
-                new Scalar(
-                        schema,
-                        (in, own) -> Numbers.toInt8(in.readInt()),
-                        (value, out) -> out.writeLong(as(Byte.class, value)));
-            case INT16 ->
-                new Scalar(
-                        schema,
-                        (in, own) -> Numbers.toInt16(in.readInt()),
-                        (value, out) -> out.writeLong(as(Short.class, value)));
-            case INT32 ->
-                new Scalar(schema, (in, own) -> in.readInt(), (value, out) -> out.writeLong(as(Integer.class, value)));
-            case INT64 ->
-                new Scalar(schema, (in, own) -> in.readLong(), (value, out) -> out.writeLong(as(Long.class, value)));
-            case FLOAT32 ->
-                new Scalar(schema, (in, own) -> in.readFloat(), (value, out) -> out.writeFloat(as(Float.class, value)));
-            case FLOAT64 ->
-                new Scalar(
-                        schema, (in, own) -> in.readDouble(), (value, out) -> out.writeDouble(as(Double.class, value)));
-            case STRING ->
-                new Scalar(
-                        schema, (in, own) -> in.readString(), (value, out) -> out.writeString(as(String.class, value)));
-            case BYTES ->
-                new Scalar(
-                        schema,
-                        (in, own) -> in.readFixed(in.readLength()),
-                        (value, out) -> out.writeBytes(bytes(value)));
-            default -> throw new IllegalArgumentException(schema.type() + " is no primitive");
-        };
-    }
-
-    private static Scalar date(Schema schema) {
-        return new Scalar(schema, (in, own) -> new Date(in.readInt() * MS_PER_DAY), (value, out) -> {
-            long ms = as(Date.class, value).getTime();
-            long day = ms / MS_PER_DAY;
-            if (day * MS_PER_DAY != ms) {
-                throw new ValueException("has a time of day, which a date can't hold");
-            }
-            if (day != (int) day) {
-                throw new ValueException("is beyond the range of dates");
-            }
-            out.writeLong(day);
-        });
-    }
-
-    /** Connect's times include 24:00. */
-    private static long timeOfDay(long ms) throws ValueException {
-        if (ms < 0 || ms > MS_PER_DAY) {
-            throw new ValueException("is no time of day from 00:00 to 24:00");
-        }
-        return ms;
+    private static Scalar primitive(Schema schema, Primitive primitive) {
+        return new Scalar(schema, primitive, primitive);
     }
 
     private static Scalar symbol(org.apache.avro.Schema avro, Schema schema) {
@@ -192,7 +124,7 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
 
     private static Scalar fixed(int size, Schema schema) {
         return new Scalar(schema, (in, own) -> in.readFixed(size), (value, out) -> {
-            byte[] bytes = bytes(value);
+            byte[] bytes = Primitive.bytes(value);
             if (bytes.length != size) {
                 throw new ValueException("has " + bytes.length + " bytes, and its schema requires " + size);
             }
@@ -242,9 +174,5 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
             throw new ValueException("is no " + wanted);
         }
         return parts;
-    }
-
-    private static byte[] bytes(@Nullable Object value) throws ValueException {
-        return value instanceof ByteBuffer buffer ? Conversions.toBytes(buffer) : as(byte[].class, value);
     }
 }

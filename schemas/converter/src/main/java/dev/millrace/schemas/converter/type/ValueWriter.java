@@ -11,11 +11,16 @@ public interface ValueWriter {
     void write(@Nullable Object value, Output out) throws ValueException;
 
     /** Returns a value as the class that its schema requires. */
+    @SuppressWarnings("unchecked") // Class.cast would check the class again.
     static <T> T as(Class<T> type, @Nullable Object value) throws ValueException {
-        if (type.isInstance(value)) {
-            return type.cast(value);
+        if (value == null || !type.isInstance(value)) {
+            throw mismatch(type, value);
         }
-        throw new ValueException(
+        return (T) value;
+    }
+
+    private static ValueException mismatch(Class<?> type, @Nullable Object value) {
+        return new ValueException(
                 value == null
                         ? "is null, and its schema requires a value"
                         : "is a " + value.getClass().getName() + ", and its schema requires a " + type.getName());

@@ -12,7 +12,6 @@ import static org.apache.avro.Schema.Type.NULL;
 import static org.apache.avro.Schema.Type.STRING;
 
 import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
 import dev.millrace.schemas.converter.binary.Output;
 import dev.millrace.schemas.converter.type.Anything;
 import dev.millrace.schemas.converter.type.AvroTypes;
@@ -43,7 +42,6 @@ public final class AvroSchemas {
     private final Map<String, Schema> firstStructs = new HashMap<>();
     private final Set<String> takenNames = new HashSet<>();
     private int unnamed;
-    private int depth;
 
     private AvroSchemas(MappingOptions options, boolean wide) {
         this.options = options;
@@ -53,6 +51,7 @@ public final class AvroSchemas {
     /**
      * Returns the Avro schema for values of a Connect schema, or for values without one.
      *
+     * @param schema as {@link ConnectSchemas#built} returns it
      * @param wide whether it is for decimals beyond their declared precision, or for decimals and times without a schema
      */
     public static org.apache.avro.Schema of(@Nullable Schema schema, MappingOptions options, boolean wide)
@@ -70,13 +69,7 @@ public final class AvroSchemas {
     }
 
     /** Returns the type for a schema within a record of this namespace. */
-    private org.apache.avro.Schema type(@Nullable Schema schema, @Nullable String namespace) throws ValueException {
-        if (schema == null) {
-            throw new ValueException("lacks the schema of its elements");
-        }
-        if (++depth > Input.DEPTH_MAX) {
-            throw Input.tooDeep();
-        }
+    private org.apache.avro.Schema type(Schema schema, @Nullable String namespace) throws ValueException {
         List<org.apache.avro.Schema> branches = new ArrayList<>();
         if (ConnectSchemas.isUnion(schema)) {
             for (Field member : schema.fields()) {
@@ -85,7 +78,6 @@ public final class AvroSchemas {
         } else {
             branches.add(required(ConnectSchemas.optional(schema, false), namespace));
         }
-        depth--;
         if (schema.isOptional()) {
             // A field's default is a value of the first branch.
             boolean hasDefault = !ConnectSchemas.isUnion(schema) && jsonDefault(schema, branches.get(0)) != null;

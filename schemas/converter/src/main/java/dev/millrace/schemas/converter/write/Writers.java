@@ -6,7 +6,6 @@ import static org.apache.avro.Schema.Type.NULL;
 import static org.apache.avro.Schema.Type.STRING;
 
 import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.schemas.converter.type.AvroTypes;
@@ -15,6 +14,7 @@ import dev.millrace.schemas.converter.type.MappingOptions;
 import dev.millrace.schemas.converter.type.Props;
 import dev.millrace.schemas.converter.type.Scalar;
 import dev.millrace.schemas.converter.type.ValueWriter;
+import dev.millrace.schemas.converter.write.StructWriter.Slot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * fields are matched by name, and each value is converted exactly or refused.
  */
 final class Writers {
-
-    /** One field of an Avro record, and the struct's field that it is written from; null for its default. */
-    private record Slot(@Nullable Field source, ValueWriter writer) {}
 
     private static final ValueWriter ONLY_NULL = (value, out) -> {
         if (value != null) {
@@ -131,37 +128,31 @@ final class Writers {
         for (org.apache.avro.Schema.Field target : record.getFields()) {
             Field source = source(schema, byAvroName, target);
             try {
-                matched.add(new Slot(source, source == null ? absent(target) : field(source.schema(), target)));
+                matched.add(
+                        source == null
+                                ? new Slot(null, absent(target))
+                                : new Slot(getter(source), field(source.schema(), target)));
             } catch (ValueException e) {
                 throw e.in(AvroTypes.connectName(target));
             }
             unmatched.remove(source);
         }
         for (Field source : unmatched) {
-            matched.add(new Slot(source, (value, out) -> {
+            matched.add(new Slot(getter(source), (value, out) -> {
                 if (value != null) {
                     throw new ValueException(
                             "is not in the Avro schema: add it there, or drop it with the transform ReplaceField");
                 }
             }));
         }
-        Slot[] slots = matched.toArray(Slot[]::new);
-        boolean keepsNulls = options.keepsNulls();
-        return (value, out) -> {
-            Struct struct = withFieldsOf(schema, value);
-            for (Slot slot : slots) {
-                Field source = slot.source();
-                if (source == null) {
-                    slot.writer().write(null, out);
-                    continue;
-                }
-                try {
-                    slot.writer().write(keepsNulls ? Fields.value(struct, source) : struct.get(source), out);
-                } catch (ValueException e) {
-                    throw e.in(source.name());
-                }
-            }
-        };
+        return new StructWriter(schema, matched);
+    }
+
+    /** {@code Struct.get} replaces a null with the default of the field that it gets, so an optional field gets none. */
+    private Field getter(Field field) {
+        return options.keepsNulls() && field.schema().isOptional()
+                ? new Field(field.name(), field.index(), ConnectSchemas.withDefault(field.schema(), null))
+                : field;
     }
 
     private static @Nullable Field source(
@@ -191,24 +182,6 @@ final class Writers {
         return (value, out) -> out.writeLong(nullIndex);
     }
 
-    /** Fields are read by their positions, so a struct with another schema must have the same names at these. */
-    @SuppressWarnings("ReferenceEquality") // The usual case, without a walk through the schemas.
-    private static Struct withFieldsOf(Schema schema, @Nullable Object value) throws ValueException {
-        Struct struct = as(Struct.class, value);
-        if (struct.schema() != schema) {
-            List<Field> own = struct.schema().fields();
-            List<Field> wanted = schema.fields();
-            boolean isSame = own.size() == wanted.size();
-            for (int i = 0; isSame && i < own.size(); i++) {
-                isSame = own.get(i).name().equals(wanted.get(i).name());
-            }
-            if (!isSame) {
-                throw new ValueException("is a struct with other fields than its schema");
-            }
-        }
-        return struct;
-    }
-
     private ValueWriter field(Schema schema, org.apache.avro.Schema.Field target) throws ValueException {
         return target.schema().isUnion()
                 ? union(schema, target.schema().getTypes(), AvroTypes.usedBranches(target))
@@ -235,7 +208,7 @@ final class Writers {
         }
         ValueWriter empty = nullOr(nullIndex, 0, ONLY_NULL);
         return (value, out) -> {
-            Field chosen = value == null ? null : chosen(withFieldsOf(schema, value));
+            Field chosen = value == null ? null : chosen(StructWriter.withFieldsOf(schema, as(Struct.class, value)));
             if (chosen == null) {
                 empty.write(null, out);
             } else {

@@ -1,0 +1,67 @@
+package dev.millrace.schemas.converter;
+
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.client.BadRecordException;
+import dev.millrace.schemas.client.TopicSchemas;
+import dev.millrace.schemas.client.WireReader.PayloadReader;
+import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.schemas.converter.read.RecordReader;
+import dev.millrace.schemas.converter.type.MappingOptions;
+import dev.millrace.schemas.converter.type.ValueWriter;
+import dev.millrace.schemas.converter.write.RecordWriter;
+import org.apache.avro.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+
+/** Compiles the reader for each topic and Avro schema. Any thread. */
+final class PayloadReaders {
+
+    private final TopicSchemas schemas;
+    private final MappingOptions options;
+
+    PayloadReaders(TopicSchemas schemas, MappingOptions options) {
+        this.schemas = schemas;
+        this.options = options;
+    }
+
+    PayloadReader<SchemaAndValue> of(String topic, Schema written) {
+        Schema wanted = schemas.readerSchema(topic, written);
+        try {
+            RecordReader own = RecordReader.of(written, options);
+            return wanted.equals(written) ? direct(topic, own) : resolving(topic, own, wanted);
+        } catch (ValueException e) {
+            return (record, offset) -> {
+                throw unreadable(topic, e);
+            };
+        }
+    }
+
+    private PayloadReader<SchemaAndValue> direct(String topic, RecordReader reader) {
+        return (record, offset) -> {
+            try {
+                return reader.read(record, offset);
+            } catch (ValueException e) {
+                throw unreadable(topic, e);
+            }
+        };
+    }
+
+    /** Writes each value again with the wanted schema. Avro's own resolution would ignore a changed scale or unit. */
+    private PayloadReader<SchemaAndValue> resolving(String topic, RecordReader own, Schema wanted)
+            throws ValueException {
+        ValueWriter writer = RecordWriter.projecting(own.schema(), wanted, options);
+        RecordReader reader = RecordReader.of(wanted, options);
+        return (record, offset) -> {
+            try {
+                Output out = new Output();
+                writer.write(own.read(record, offset).value(), out);
+                return reader.read(out.finish(), 0);
+            } catch (ValueException e) {
+                throw unreadable(topic, e);
+            }
+        };
+    }
+
+    private BadRecordException unreadable(String topic, ValueException cause) {
+        return new BadRecordException(topic, "the " + schemas.part() + " can't be read as Avro: " + cause.getMessage());
+    }
+}

@@ -1,0 +1,77 @@
+package dev.millrace.schemas.client;
+
+import java.util.Arrays;
+import java.util.function.BiFunction;
+import org.apache.avro.Schema;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes each record to the reader for the schema that its header or first bytes name. It asks the registry once for each topic
+ * and schema, and fails as {@link TopicSchemas} does. Any thread.
+ */
+public final class WireReader<T> {
+
+    /** Reads the records of one topic and schema. */
+    @FunctionalInterface
+    public interface PayloadReader<T> {
+
+        /** Reads the bytes from an offset to their end. */
+        @Nullable
+        T read(byte[] record, int offset);
+    }
+
+    private record Use<T>(String topic, byte[] tag, PayloadReader<T> reader) {
+
+        boolean matches(String otherTopic, byte[] tagged) {
+            return tagged.length >= tag.length
+                    && Arrays.equals(tag, 0, tag.length, tagged, 0, tag.length)
+                    && topic.equals(otherTopic);
+        }
+    }
+
+    private final String part;
+    private final String header;
+    private final TopicCache<Object, PayloadReader<T>> readers;
+
+    /** Most records have the topic and the schema of the one before. */
+    private volatile @Nullable Use<T> last;
+
+    /** @param compile returns the reader for a topic and the schema that its records were written with */
+    public WireReader(TopicSchemas schemas, BiFunction<String, Schema, PayloadReader<T>> compile) {
+        part = schemas.part();
+        header = WireFormat.header(part);
+        readers = new TopicCache<>((topic, name) -> compile.apply(topic, schemas.writtenSchema(topic, name)));
+    }
+
+    public @Nullable T read(String topic, @Nullable Headers headers, byte[] record) {
+        Header found = headers == null ? null : headers.lastHeader(header);
+        byte[] headerTag = found == null ? null : found.value();
+        byte[] tagged = headerTag != null ? headerTag : record;
+        Use<T> use = last;
+        if (use == null || !use.matches(topic, tagged)) {
+            use = lookUp(topic, tagged, headerTag != null);
+        }
+        return use.reader().read(record, headerTag != null ? 0 : use.tag().length);
+    }
+
+    private Use<T> lookUp(String topic, byte[] tagged, boolean inHeader) {
+        int tagLength = WireFormat.tagLength(tagged);
+        if (tagLength == 0) {
+            throw new BadRecordException(topic, untagged(tagged, inHeader));
+        }
+        var use = new Use<T>(topic, Arrays.copyOf(tagged, tagLength), readers.get(topic, WireFormat.name(tagged)));
+        last = use;
+        return use;
+    }
+
+    private String untagged(byte[] bytes, boolean inHeader) {
+        if (inHeader) {
+            return "the header " + header + " has no id or GUID: correct its writer";
+        }
+        boolean json = bytes.length > 0 && (bytes[0] == '{' || bytes[0] == '[' || bytes[0] == '"');
+        return "the " + part + " is not Avro with a schema id (unknown magic byte)"
+                + (json ? ", and looks like JSON" : "") + ": read it in the format that it was written in";
+    }
+}
