@@ -2,7 +2,7 @@ package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Settings;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.values.Translation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +14,22 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Writes records as documents of Elasticsearch indexes or data streams. */
-public final class ElasticsearchSinkConnector extends SinkConnector {
+public class ElasticsearchSinkConnector extends SinkConnector {
 
     static final String VERSION = Objects.requireNonNullElse(
             ElasticsearchSinkConnector.class.getPackage().getImplementationVersion(), "dev");
 
+    private final Translation translation;
     private Map<String, String> properties = Map.of();
+
+    public ElasticsearchSinkConnector() {
+        this(Translation.none(Settings.DEFINITION));
+    }
+
+    /** Creates a connector that takes the settings of another product's. */
+    protected ElasticsearchSinkConnector(Translation translation) {
+        this.translation = translation;
+    }
 
     @Override
     public String version() {
@@ -33,13 +43,13 @@ public final class ElasticsearchSinkConnector extends SinkConnector {
 
     @Override
     public ConfigDef config() {
-        return Settings.DEFINITION;
+        return translation.definition();
     }
 
     /** Checks the settings without a connection. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return SettingException.validate(Settings.DEFINITION, settings, ElasticsearchSinkConfig::new);
+        return translation.validate(settings, ElasticsearchSinkConfig::new);
     }
 
     /**
@@ -49,8 +59,9 @@ public final class ElasticsearchSinkConnector extends SinkConnector {
      */
     @Override
     public void start(Map<String, String> settings) {
-        new ElasticsearchSinkConfig(settings);
-        properties = Map.copyOf(settings);
+        Map<String, String> own = translation.applyAndWarn(settings);
+        new ElasticsearchSinkConfig(own);
+        properties = Map.copyOf(own);
     }
 
     @Override

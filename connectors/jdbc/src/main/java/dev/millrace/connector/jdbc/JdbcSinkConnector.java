@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc;
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.Settings;
 import dev.millrace.connector.jdbc.sink.Sink;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.values.Translation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +16,22 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Writes records as rows of a database's tables. */
-public final class JdbcSinkConnector extends SinkConnector {
+public class JdbcSinkConnector extends SinkConnector {
 
     static final String VERSION =
             Objects.requireNonNullElse(JdbcSinkConnector.class.getPackage().getImplementationVersion(), "dev");
 
+    private final Translation translation;
     private Map<String, String> properties = Map.of();
+
+    public JdbcSinkConnector() {
+        this(Translation.none(Settings.DEFINITION));
+    }
+
+    /** Creates a connector that takes the settings of another product's. */
+    protected JdbcSinkConnector(Translation translation) {
+        this.translation = translation;
+    }
 
     @Override
     public String version() {
@@ -35,13 +45,13 @@ public final class JdbcSinkConnector extends SinkConnector {
 
     @Override
     public ConfigDef config() {
-        return Settings.DEFINITION;
+        return translation.definition();
     }
 
     /** Checks the settings without a connection: the connector that is being changed may have an embedded database open. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, all -> new JdbcSinkConfig(all).offsetsTable());
+        return translation.validate(settings, all -> new JdbcSinkConfig(all).offsetsTable());
     }
 
     /**
@@ -51,8 +61,9 @@ public final class JdbcSinkConnector extends SinkConnector {
      */
     @Override
     public void start(Map<String, String> settings) {
-        new JdbcSinkConfig(settings).offsetsTable();
-        properties = Map.copyOf(settings);
+        Map<String, String> own = translation.applyAndWarn(settings);
+        new JdbcSinkConfig(own).offsetsTable();
+        properties = Map.copyOf(own);
     }
 
     @Override
@@ -66,7 +77,7 @@ public final class JdbcSinkConnector extends SinkConnector {
     /** Changes the offsets in the database too, because they override the worker's. */
     @Override
     public boolean alterOffsets(Map<String, String> settings, Map<TopicPartition, Long> offsets) {
-        Sink.alterOffsets(new JdbcSinkConfig(settings), offsets);
+        Sink.alterOffsets(new JdbcSinkConfig(translation.apply(settings)), offsets);
         return true;
     }
 }

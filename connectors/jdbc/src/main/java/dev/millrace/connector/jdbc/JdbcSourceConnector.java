@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.values.Translation;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.Config;
@@ -14,9 +14,19 @@ import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
 
 /** Reads the rows of tables or of a query as records. The tasks find their tables themselves, so a new one restarts none. */
-public final class JdbcSourceConnector extends SourceConnector {
+public class JdbcSourceConnector extends SourceConnector {
 
+    private final Translation translation;
     private Map<String, String> properties = Map.of();
+
+    public JdbcSourceConnector() {
+        this(Translation.none(SourceSettings.DEFINITION));
+    }
+
+    /** Creates a connector that takes the settings of another product's. */
+    protected JdbcSourceConnector(Translation translation) {
+        this.translation = translation;
+    }
 
     @Override
     public String version() {
@@ -30,18 +40,18 @@ public final class JdbcSourceConnector extends SourceConnector {
 
     @Override
     public ConfigDef config() {
-        return SourceSettings.DEFINITION;
+        return translation.definition();
     }
 
     /** Checks the settings without a connection. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return SettingException.validate(config(), settings, SourceConfig::new);
+        return translation.validate(settings, SourceConfig::new);
     }
 
     @Override
     public void start(Map<String, String> settings) {
-        properties = new SourceConfig(settings).originalsStrings();
+        properties = new SourceConfig(translation.applyAndWarn(settings)).originalsStrings();
     }
 
     @Override
@@ -51,7 +61,9 @@ public final class JdbcSourceConnector extends SourceConnector {
 
     @Override
     public ExactlyOnceSupport exactlyOnceSupport(Map<String, String> settings) {
-        return new SourceConfig(settings).canResume() ? ExactlyOnceSupport.SUPPORTED : ExactlyOnceSupport.UNSUPPORTED;
+        return new SourceConfig(translation.apply(settings)).canResume()
+                ? ExactlyOnceSupport.SUPPORTED
+                : ExactlyOnceSupport.UNSUPPORTED;
     }
 
     @Override

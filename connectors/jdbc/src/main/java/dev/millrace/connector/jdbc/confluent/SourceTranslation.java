@@ -26,7 +26,6 @@ final class SourceTranslation {
 
     private SourceTranslation() {}
 
-    /** @throws org.apache.kafka.common.config.ConfigException for a setting that is wrong or not supported */
     static Map<String, String> translate(Map<String, String> settings, Consumer<String> warnings) {
         Map<String, String> own = SETTINGS.complete(settings);
         AbstractConfig given = new AbstractConfig(DEFINITION, own, false);
