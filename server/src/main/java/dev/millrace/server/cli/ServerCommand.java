@@ -47,6 +47,9 @@ final class ServerCommand implements Command {
     public int execute(Invocation invocation) throws UsageException, InterruptedException {
         Path file = invocation.argument().map(Path::of).orElse(null);
         ServerConfig settings = ServerConfig.load(file, invocation.values("override"));
+        for (String key : settings.workerKeysWithoutPrefix()) {
+            invocation.progress("warning: " + key + " is ignored: write " + ServerConfig.CONNECT_PREFIX + key);
+        }
         var stop = new ServerStop();
         var closed = new CountDownLatch(1);
         var failure = new AtomicReference<@Nullable String>();

@@ -1,5 +1,6 @@
 package dev.millrace.server.config;
 
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -120,9 +121,11 @@ public final class ServerConfig {
      * @throws UserError when the file can't be read or an override has another form
      */
     public static ServerConfig load(@Nullable Path file, List<String> overrides) {
-        return of(
-                file == null ? WITHOUT_FILE : WorkerFile.toServerSettings(PropertiesFile.read(file)),
-                parseOverrides(overrides));
+        Map<String, String> settings = file == null ? WITHOUT_FILE : PropertiesFile.read(file);
+        Map<String, String> overriding = parseOverrides(overrides);
+        return WorkerFile.is(settings)
+                ? of(WorkerFile.toServerSettings(settings), WorkerFile.toServerOverrides(overriding))
+                : of(settings, overriding);
     }
 
     /**
@@ -199,6 +202,16 @@ public final class ServerConfig {
             }
         }
         return broker;
+    }
+
+    /** Returns the settings of the worker that lack their prefix, in a process where no broker would refuse them. */
+    public List<String> workerKeysWithoutPrefix() {
+        if (!has(Role.CONNECT) || has(Role.BROKER) || has(Role.CONTROLLER)) {
+            return List.of();
+        }
+        return broker().keySet().stream()
+                .filter(WorkerConfig.definition().names()::contains)
+                .toList();
     }
 
     /** Returns the settings of the Connect worker, without the prefix. */

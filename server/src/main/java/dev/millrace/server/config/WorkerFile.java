@@ -9,24 +9,45 @@ import java.util.Map;
 final class WorkerFile {
     private WorkerFile() {}
 
-    /** Returns a worker file's settings under a server's names, and those of any other file unchanged. */
+    static boolean is(Map<String, String> file) {
+        return file.containsKey(WorkerConfig.CONFIG_TOPIC) && !file.containsKey(ServerConfig.PROCESS_ROLES);
+    }
+
+    /** Returns a worker file's settings under a server's names. */
     static Map<String, String> toServerSettings(Map<String, String> file) {
-        if (!file.containsKey(WorkerConfig.CONFIG_TOPIC) || file.containsKey(ServerConfig.PROCESS_ROLES)) {
-            return file;
-        }
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(ServerConfig.PROCESS_ROLES, "connect");
         settings.put(ServerConfig.CONNECT_PREFIX + WorkerConfig.EXACTLY_ONCE_SOURCE, "disabled"); // Kafka's default
-        file.forEach((key, value) -> {
-            switch (key) {
-                case "listeners" -> settings.put(ServerConfig.HTTP_LISTENERS, value.toLowerCase(Locale.ROOT));
-                case ServerConfig.BOOTSTRAP_SERVERS,
-                        ServerConfig.HTTP_ALLOWED_HOSTS,
-                        ServerConfig.SCHEMAS_TOPIC,
-                        ServerConfig.SCHEMAS_LISTENERS -> settings.put(key, value);
-                default -> settings.put(ServerConfig.CONNECT_PREFIX + key, value);
+        file.forEach((key, value) -> put(key, value, settings));
+        return settings;
+    }
+
+    /** Returns overrides under a server's names. They may have those or the file's, unless they add a broker. */
+    static Map<String, String> toServerOverrides(Map<String, String> overrides) {
+        if (overrides.getOrDefault(ServerConfig.PROCESS_ROLES, "").matches("(?i).*(broker|controller).*")) {
+            return overrides;
+        }
+        Map<String, String> settings = new LinkedHashMap<>();
+        overrides.forEach((key, value) -> {
+            if (key.startsWith(ServerConfig.CONNECT_PREFIX)) {
+                settings.put(key, value);
+            } else {
+                put(key, value, settings);
             }
         });
         return settings;
+    }
+
+    private static void put(String key, String value, Map<String, String> settings) {
+        switch (key) {
+            case "listeners" -> settings.put(ServerConfig.HTTP_LISTENERS, value.toLowerCase(Locale.ROOT));
+            case ServerConfig.PROCESS_ROLES,
+                    ServerConfig.BOOTSTRAP_SERVERS,
+                    ServerConfig.HTTP_LISTENERS,
+                    ServerConfig.HTTP_ALLOWED_HOSTS,
+                    ServerConfig.SCHEMAS_TOPIC,
+                    ServerConfig.SCHEMAS_LISTENERS -> settings.put(key, value);
+            default -> settings.put(ServerConfig.CONNECT_PREFIX + key, value);
+        }
     }
 }

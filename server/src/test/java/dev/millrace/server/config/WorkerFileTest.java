@@ -25,4 +25,33 @@ class WorkerFileTest {
         assertThat(settings.connect())
                 .isEqualTo(Map.of("config.storage.topic", "configs", "exactly.once.source.support", "disabled"));
     }
+
+    @Test
+    void overrides_have_the_names_of_that_file_or_those_of_a_server(@TempDir Path folder) throws IOException {
+        Path file = Files.write(folder.resolve("worker"), List.of("config.storage.topic=configs", "plugin.path=a"));
+
+        ServerConfig settings =
+                ServerConfig.load(file, List.of("plugin.path=b", "connect.group.id=g", "listeners=HTTP://:8085"));
+
+        assertThat(settings.connect()).containsEntry("plugin.path", "b").containsEntry("group.id", "g");
+        assertThat(settings.httpListeners()).isEqualTo("http://:8085");
+        assertThat(settings.workerKeysWithoutPrefix()).isEmpty();
+    }
+
+    @Test
+    void overrides_that_add_a_broker_have_the_names_of_a_server(@TempDir Path folder) throws IOException {
+        Path file = Files.write(folder.resolve("worker"), List.of("config.storage.topic=configs"));
+
+        ServerConfig settings =
+                ServerConfig.load(file, List.of("process.roles=broker,controller,connect", "log.dirs=logs"));
+
+        assertThat(settings.broker()).containsEntry("log.dirs", "logs");
+    }
+
+    @Test
+    void other_workers_name_the_settings_that_lack_their_prefix() {
+        ServerConfig settings = ServerConfig.load(null, List.of("process.roles=connect", "plugin.path=b"));
+
+        assertThat(settings.workerKeysWithoutPrefix()).containsExactly("plugin.path");
+    }
 }
