@@ -5,6 +5,8 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.server.access.BrokerAccess;
 import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +25,11 @@ final class DryRunOptions {
                 .addOption(DeclarationArgument.setOption())
                 .addOption(Command.valued(
                         "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
-                .addOption(Command.valued(
-                        "config",
-                        "FILE",
-                        "A server's properties, for the worker's converters, plugins and config providers."))
+                .addOption(
+                        Command.valued(
+                                "config",
+                                "FILE",
+                                "A server's properties, for the worker's converters, schema registry, plugins and config providers."))
                 .addOption(Command.valued("override", "NAME=VALUE", "A server setting. May be given several times."));
     }
 
@@ -38,6 +41,10 @@ final class DryRunOptions {
     }
 
     static DryRun open(Invocation invocation) throws UsageException {
+        return new DryRun(worker(invocation));
+    }
+
+    static WorkerConfig worker(Invocation invocation) throws UsageException {
         Path file = invocation.value("config").map(Path::of).orElse(null);
         List<String> overrides = new ArrayList<>(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);
@@ -50,6 +57,15 @@ final class DryRunOptions {
         List<String> folders = new ArrayList<>(invocation.values("plugin-path"));
         folders.addAll(MillraceServer.workerConfig(server, brokers).pluginPath());
         overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH + "=" + String.join(",", folders));
-        return new DryRun(MillraceServer.workerConfig(ServerConfig.load(file, overrides), brokers));
+        overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.SCHEMA_REGISTRY_URL + "=" + registryUrl(server));
+        return MillraceServer.workerConfig(ServerConfig.load(file, overrides), brokers);
+    }
+
+    /** Returns the schema registry that such a server gives to its converters. */
+    private static String registryUrl(ServerConfig server) {
+        HttpListener own = HttpListener.parse(server.httpListeners());
+        String host = own.host().equals("0.0.0.0") ? "127.0.0.1" : own.host();
+        return Objects.requireNonNullElse(
+                RegistrySettings.of(server).foreignUrl(), "http://" + host + ":" + own.port());
     }
 }
