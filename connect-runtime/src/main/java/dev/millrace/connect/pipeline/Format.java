@@ -57,6 +57,8 @@ public enum Format {
             } else if (this == JSON && config.get(converter) == null) {
                 config.put(converter, "org.apache.kafka.connect.json.JsonConverter");
                 config.putIfAbsent(converter + ".schemas.enable", "false");
+                // Kafka's default is Base64, which no reader can decode without the scale in the schema.
+                config.putIfAbsent(converter + ".decimal.format", "NUMERIC");
             }
             String name = config.get(converter);
             if (registryUrl != null && name != null && AVRO_NAMES.contains(name.strip())) {

@@ -48,10 +48,11 @@ class FormatTest {
     }
 
     @Test
-    void json_has_no_envelope() throws IOException {
+    void json_has_no_envelope_and_decimals_as_numbers() throws IOException {
         assertThat(resolve("format: json").connectors().get("own"))
                 .containsEntry("value.converter", "org.apache.kafka.connect.json.JsonConverter")
                 .containsEntry("value.converter.schemas.enable", "false")
+                .containsEntry("value.converter.decimal.format", "NUMERIC")
                 .doesNotContainKey("key.converter.schemas.enable");
     }
 
