@@ -121,16 +121,18 @@ final class DataDirectory implements AutoCloseable {
     void requireFormat(Format format) {
         Path note = directory.resolve(FORMAT);
         try {
+            boolean holdsTopics = Files.exists(directory.resolve(LOG_FOLDER));
+            if (!holdsTopics && !Files.exists(note)) {
+                Files.writeString(note, format.text());
+            }
             String earlier = Files.exists(note) ? Files.readString(note) : "";
-            if (earlier.equals(format.text())) {
-                return;
+            if (!earlier.equals(format.text())) {
+                throw new UserError("the topics of the data folder " + directory + " were written " + with(earlier)
+                        + ", and the pipeline runs " + with(format.text()) + ": restore the format, or "
+                        + (holdsTopics
+                                ? "start again with --fresh"
+                                : "name another folder with --data once the cluster's topics are read to their end"));
             }
-            if (Files.exists(directory.resolve(LOG_FOLDER))) {
-                throw new UserError("the topics in the data folder " + directory + " were written " + with(earlier)
-                        + ", and the pipeline runs " + with(format.text())
-                        + ": restore the format, or start again with --fresh");
-            }
-            Files.writeString(note, format.text());
         } catch (IOException e) {
             throw new UserError("the data folder " + directory + " can't be used: " + reason(e), e);
         }

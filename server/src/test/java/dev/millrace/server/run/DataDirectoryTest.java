@@ -94,7 +94,6 @@ class DataDirectoryTest {
     void topics_keep_their_format_until_a_fresh_run() throws IOException {
         Path data = folder.resolve("data");
         try (DataDirectory held = DataDirectory.open(data, false)) {
-            held.requireFormat(Format.JSON);
             held.requireFormat(Format.AVRO);
             Files.createDirectory(data.resolve("log"));
 
@@ -108,6 +107,15 @@ class DataDirectoryTest {
             Files.createDirectory(data.resolve("log"));
 
             assertThatThrownBy(() -> held.requireFormat(Format.JSON)).hasMessageEndingWith("start again with --fresh");
+        }
+    }
+
+    @Test
+    void topics_on_a_cluster_keep_their_format_too() {
+        try (DataDirectory held = DataDirectory.open(folder.resolve("data"), false)) {
+            held.requireFormat(Format.UNSET);
+
+            assertThatThrownBy(() -> held.requireFormat(Format.JSON)).hasMessageContaining("the cluster's topics");
         }
     }
 }
