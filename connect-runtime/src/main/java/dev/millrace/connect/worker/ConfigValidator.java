@@ -124,8 +124,7 @@ final class ConfigValidator {
     }
 
     private ConfigValidation validate(Plugin plugin, Map<String, String> withNulls, boolean pluginChecks) {
-        Map<String, String> config =
-                new LinkedHashMap<>(plugin.isStandIn() ? FormerSettings.renamed(withNulls) : withNulls);
+        Map<String, String> config = FormerSettings.renamed(plugin, withNulls);
         config.values().removeIf(Objects::isNull);
         Connector connector = plugin.newInstance(Connector.class);
         ConfigDef common = ConnectorDefinition.of(

@@ -94,10 +94,22 @@ public final class ConfiguredPlugins {
         }
     }
 
+    /** Returns whether another plugin has created a task config, as before a stand-in has taken over its connector. */
+    static boolean isOfAnotherPlugin(Map<String, String> taskConfig, Plugin connector) {
+        String name = taskConfig.get(TASK_CLASS);
+        return name != null
+                && connector.loader().getResource(name.replace('.', '/') + ".class") == null
+                && !name.equals(taskClassName(connector));
+    }
+
+    private static String taskClassName(Plugin connector) {
+        return connector.newInstance(Connector.class).taskClass().getName();
+    }
+
     public Task newTask(Map<String, String> taskConfig, Plugin connector) {
         String name = taskConfig.get(TASK_CLASS);
         if (name == null) {
-            name = connector.newInstance(Connector.class).taskClass().getName();
+            name = taskClassName(connector);
         }
         try {
             return Class.forName(name, true, connector.loader())
@@ -210,7 +222,7 @@ public final class ConfiguredPlugins {
     }
 
     public <R extends ConnectRecord<R>> Transformations<R> transformations(Map<String, String> typed) {
-        Map<String, String> connectorConfig = namesStandIn(typed) ? FormerSettings.renamed(typed) : typed;
+        Map<String, String> connectorConfig = FormerSettings.renamed(connector(typed), typed);
         List<Transformations.Link<R>> links = new ArrayList<>();
         for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
             Map<String, String> own =
@@ -225,14 +237,6 @@ public final class ConfiguredPlugins {
                     transformation, condition, negate, PluginProxy.classOf(transformation)));
         }
         return new Transformations<>(links);
-    }
-
-    /** The config of a stand-in may come from an older Kafka Connect. Tests of transformations have no connector. */
-    private boolean namesStandIn(Map<String, String> connectorConfig) {
-        String name = connectorConfig.getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");
-        return PluginType.CONNECTORS.stream()
-                .map(type -> plugins.find(type, name))
-                .anyMatch(plugin -> plugin != null && plugin.isStandIn());
     }
 
     @SuppressWarnings("unchecked") // A transformation of one kind of record accepts all kinds.

@@ -123,6 +123,9 @@ final class TaskFactory implements TaskThread.Parts {
         Map<String, String> taskConfig = leases.resolve(task.plan(), task.config());
         Plugin plugin = plugins.connectorToRun(connectorConfig);
         Thread.currentThread().setContextClassLoader(plugin.loader());
+        if (ConfiguredPlugins.isOfAnotherPlugin(taskConfig, plugin)) {
+            throw thread.awaitNewConfig();
+        }
         Task instance = plugins.newTask(taskConfig, plugin);
         Clients.Owner owner = plugins.owner(task.id(), connectorConfig);
         if (instance instanceof SourceTask source) {

@@ -9,17 +9,20 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.plugin.SourceJar;
 import dev.millrace.connect.worker.answer.ConfigValidation;
+import dev.millrace.connect.worker.preview.DryRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkConnector;
-import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StandInsTest {
 
@@ -61,7 +64,9 @@ class StandInsTest {
                 public class %s extends org.apache.kafka.connect.sink.SinkConnector {
                     public void start(java.util.Map<String, String> settings) {}
                     public void stop() {}
-                    public Class<? extends org.apache.kafka.connect.connector.Task> taskClass() { return null; }
+                    public Class<? extends org.apache.kafka.connect.connector.Task> taskClass() {
+                        return org.apache.kafka.connect.sink.SinkTask.class;
+                    }
                     public java.util.List<java.util.Map<String, String>> taskConfigs(int max) { return null; }
                     public org.apache.kafka.common.config.ConfigDef config() {
                         return new org.apache.kafka.common.config.ConfigDef();
@@ -142,13 +147,21 @@ class StandInsTest {
                 "transforms.drop.type", " org.apache.kafka.connect.transforms.ReplaceField$Value",
                 "transforms.drop.blacklist", "card"));
         assertThat(validate(own).warnings()).containsOnlyKeys("connector.class");
-        try (Plugins plugins = discover(own)) {
-            var order = new SinkRecord("t", 0, null, null, null, Map.of("id", 1, "card", "4711"), 0);
-            SinkRecord dropped = new ConfiguredPlugins(WorkerConfig.of(worker), plugins)
-                    .<SinkRecord>transformations(config)
-                    .apply(order);
+        worker.put("plugin.path", own.toString());
+        try (var run = new DryRun(WorkerConfig.of(worker))) {
+            var order = new SourceRecord(null, null, "t", null, Map.of("id", 1, "card", "4711"));
 
-            assertThat(dropped.value()).isEqualTo(Map.of("id", 1));
+            assertThat(run.transform(config, order).get(1).get("value")).hasToString("{\"id\":1}");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"io.confluent.connect.jdbc.sink.JdbcSinkTask, true", "org.apache.kafka.connect.sink.SinkTask, false"})
+    void the_task_config_of_a_missing_plugin_is_recognized(String taskClass, boolean expected) throws IOException {
+        try (Plugins plugins = discover(own)) {
+            assertThat(ConfiguredPlugins.isOfAnotherPlugin(
+                            Map.of("task.class", taskClass), plugins.findAny(THEIR_SINK)))
+                    .isEqualTo(expected);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.definition;
 
+import dev.millrace.connect.plugin.Plugin;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -14,9 +15,15 @@ public final class FormerSettings {
 
     private FormerSettings() {}
 
-    /** Returns a connector's config with the present names. As in Kafka 3, a present name overrides a former one. */
-    public static Map<String, String> renamed(Map<String, String> config) {
+    /**
+     * Returns a copy of a connector's config. That of a stand-in may come from an older Kafka Connect, so it gets the present
+     * names. As in Kafka 3, a present name overrides a former one.
+     */
+    public static Map<String, String> renamed(Plugin connector, Map<String, String> config) {
         Map<String, String> renamed = new LinkedHashMap<>(config);
+        if (!connector.isStandIn()) {
+            return renamed;
+        }
         for (String alias : ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS))) {
             String prefix = ConnectorDefinition.TRANSFORMS + "." + alias + ".";
             if (REPLACE_FIELD

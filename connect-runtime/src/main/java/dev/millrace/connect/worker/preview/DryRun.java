@@ -71,7 +71,8 @@ public final class DryRun implements AutoCloseable {
     public List<ObjectNode> transform(Map<String, String> raw, SourceRecord input) {
         Map<String, String> chain = new HashMap<>(raw);
         chain.keySet()
-                .removeIf(key -> !key.startsWith(ConnectorDefinition.TRANSFORMS)
+                .removeIf(key -> !key.equals(ConnectorDefinition.CONNECTOR_CLASS)
+                        && !key.startsWith(ConnectorDefinition.TRANSFORMS)
                         && !key.startsWith(ConnectorDefinition.PREDICATES));
         try {
             Map<String, String> config = secrets.resolve(chain);

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class TaskThread extends PluginThread implements TaskClock {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
+    private static final long NEW_CONFIG_CHECK_MS = 1_000;
 
     private final Desired.Task task;
     private final Parts parts;
@@ -120,6 +121,19 @@ public final class TaskThread extends PluginThread implements TaskClock {
             return false;
         }
         return !stopWanted();
+    }
+
+    /**
+     * Waits for the stop that follows when the connector replaces the task's config. Task's thread only.
+     *
+     * @return the exception that ends the task's start
+     */
+    public CancellationException awaitNewConfig() {
+        LOG.info("The task's config is that of another plugin, so it waits for a new one: task={}", id());
+        do {
+            change(pauseWanted ? RunState.PAUSED : RunState.UNASSIGNED);
+        } while (pause(NEW_CONFIG_CHECK_MS));
+        return new CancellationException("Task " + id() + " stops before its start");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Desired;
@@ -8,6 +9,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.answer.RunState;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +45,31 @@ class TaskThreadTest {
     };
 
     private TaskThread thread() {
+        return thread((task, thread) -> slow);
+    }
+
+    private static TaskThread thread(TaskThread.Parts parts) {
         ConnectorPlan plan = new ConnectorPlan("rows", CONFIG, 1, TargetState.RUNNING, List.of(CONFIG), 1, CONFIG, 1);
         return new TaskThread(
                 new Desired.Task(new TaskId("rows", 0), CONFIG, plan),
-                (task, thread) -> slow,
+                parts,
                 new ConnectorLedger(),
                 InstantSource.system(),
                 () -> {});
+    }
+
+    @Test
+    void waits_for_a_new_config_without_a_failure() {
+        TaskThread thread = thread((task, waiting) -> {
+            throw waiting.awaitNewConfig();
+        });
+        thread.pause(true);
+        thread.start(() -> null);
+        await().until(() -> thread.state() == RunState.PAUSED);
+        thread.stop();
+        await().until(thread::isOver);
+
+        assertThat(thread.failure()).isNull();
     }
 
     @Test
