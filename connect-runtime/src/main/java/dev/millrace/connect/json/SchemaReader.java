@@ -1,7 +1,11 @@
 package dev.millrace.connect.json;
 
-import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -11,14 +15,25 @@ import org.apache.kafka.connect.errors.DataException;
 /** Reads a schema in the notation of Kafka's JSON converter. Default values are read as exactly as a payload. Immutable. */
 final class SchemaReader {
 
-    private final boolean replaceNullWithDefault;
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
 
-    SchemaReader(boolean replaceNullWithDefault) {
-        this.replaceNullWithDefault = replaceNullWithDefault;
+    private final ValueReader defaults;
+
+    SchemaReader(ValueReader defaults) {
+        this.defaults = defaults;
     }
 
-    Schema read(JsonNode json) throws IOException {
-        return read(json, "the schema");
+    /** @param text valid JSON */
+    Schema read(byte[] text) {
+        try {
+            return read(JSON.readTree(text), "the schema");
+        } catch (IOException e) {
+            throw new DataException("The schema exceeds a limit of JSON: " + e.getMessage(), e);
+        }
     }
 
     /** {@code title} names this part of the schema in errors. */
@@ -35,12 +50,9 @@ final class SchemaReader {
             schema.parameter(parameter.getKey(), text(json.path("parameters"), parameter.getKey(), title));
         }
         if (json.has("default")) {
-            try (JsonParser value = json.get("default").traverse()) {
-                value.nextToken();
-                var reader = new ValueReader(
-                        new Place("default in " + title, false), new NullDefaults(replaceNullWithDefault, true));
-                schema.defaultValue(reader.read(value, ReadPlan.of(schema)));
-            }
+            var place = new Place("default in " + title);
+            var value = new JsonInput(JSON.writeValueAsBytes(json.get("default")), place);
+            schema.defaultValue(defaults.read(value, Plan.of(schema), place));
         }
         return schema.build();
     }

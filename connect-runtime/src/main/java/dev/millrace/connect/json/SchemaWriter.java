@@ -1,22 +1,42 @@
 package dev.millrace.connect.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a schema as Kafka's JSON converter does. Kafka's own code never notices a change of a builder. Thread-safe. */
 final class SchemaWriter {
 
-    private final ValueWriter defaults;
+    private static final JsonFactory JSON = new JsonFactory();
 
-    SchemaWriter(ValueWriter defaults) {
+    private final ValueWriter defaults;
+    private final String part;
+
+    /** @param part "key", "value" or "header" */
+    SchemaWriter(ValueWriter defaults, String part) {
         this.defaults = defaults;
+        this.part = part;
     }
 
-    void write(JsonGenerator json, @Nullable Schema schema) throws IOException {
+    String text(@Nullable Schema schema) {
+        var bytes = new ByteArrayOutputStream(); // Jackson escapes surrogates only when it writes bytes.
+        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+            write(json, schema);
+        } catch (IOException e) {
+            throw new DataException("The " + part + "'s schema cannot be written as JSON: " + e.getMessage(), e);
+        }
+        return bytes.toString(UTF_8);
+    }
+
+    private void write(JsonGenerator json, @Nullable Schema schema) throws IOException {
         if (schema == null) {
             json.writeNull();
         } else {
@@ -83,7 +103,10 @@ final class SchemaWriter {
         }
         if (schema.defaultValue() != null) {
             json.writeFieldName("default");
-            defaults.write(json, schema, schema.defaultValue());
+            var value = new JsonOutput();
+            defaults.write(
+                    value, Plan.of(schema), schema.defaultValue(), new Place("default in the " + part + "'s schema"));
+            json.writeRawValue(new String(value.take(new byte[0]), UTF_8));
         }
     }
 }

@@ -7,15 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.kafka.connect.data.Date;
+import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Time;
+import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.junit.jupiter.api.Nested;
@@ -62,6 +67,27 @@ class ExactJsonConverterTest {
         }
         Object schemaless = Arrays.asList(null, 1, 2.5f, new byte[] {1}, Map.of(1, "a"), Map.of("a", Double.NaN));
         assertThat(write(exact, null, schemaless)).isEqualTo(write(kafkas, null, schemaless));
+    }
+
+    @Test
+    void writes_each_character_as_kafkas_converter_does_and_reads_it_again() {
+        var kafkas = new JsonConverter();
+        kafkas.configure(Map.of(), false);
+        var all = new StringBuilder();
+        for (int unit = 0; unit <= Character.MAX_VALUE; unit++) {
+            all.append((char) unit);
+        }
+        String text = all.toString();
+        String name = "\"\n/\u007fë€😀\ud800";
+        Schema schema = SchemaBuilder.struct()
+                .field(name, SchemaBuilder.string().defaultValue(name).build())
+                .build();
+        Struct struct = new Struct(schema).put(name, text);
+
+        byte[] written = enveloped.fromConnectData("t", schema, struct);
+
+        assertThat(written).isEqualTo(kafkas.fromConnectData("t", schema, struct));
+        assertThat(enveloped.toConnectData("t", written).value()).isEqualTo(struct);
     }
 
     @ParameterizedTest
@@ -139,6 +165,7 @@ class ExactJsonConverterTest {
                 'map','keys':{'type':'int8'},'values':{'type':'int8'}  | [[1,2,3]]            | [key, value]
                 'struct','fields':[{'field':'g','type':'int8'}]        | {}                   | lacks the required field g
                 'int64','name':'org.apache.kafka.connect.data.Timestamp' | 18446744073709551615 | no whole number
+                'bytes','name':'org.apache.kafka.connect.data.Decimal' | 'AQ=='               | parameter scale
                 'int8'                                                 | 1,'f':2              | two values
                 """)
         void refuses_a_value_that_its_type_does_not_hold(String type, String json, String cause) {
@@ -187,6 +214,29 @@ class ExactJsonConverterTest {
                     .isEqualTo("\"AP8=\"");
             assertThat(write(plain, Schema.BYTES_SCHEMA, ByteBuffer.allocate(2).putShort((short) 255)))
                     .isEqualTo("\"AP8=\"");
+        }
+
+        @Test
+        void refuses_to_write_a_logical_value_that_would_change() {
+            Object noon = Timestamp.toLogical(Timestamp.SCHEMA, 43_200_000);
+            Object farDay = Timestamp.toLogical(Timestamp.SCHEMA, 86_400_000L << 32);
+
+            assertThatThrownBy(() -> write(plain, Date.SCHEMA, noon)).hasMessageContaining("time of day");
+            assertThatThrownBy(() -> write(plain, Date.SCHEMA, farDay)).hasMessageContaining("beyond 32 bits");
+            assertThatThrownBy(() -> write(plain, Time.SCHEMA, farDay)).hasMessageContaining("another date");
+            assertThatThrownBy(() -> write(plain, Decimal.schema(2), BigDecimal.ONE))
+                    .hasMessageStartingWith("The value has the scale 0, but its schema has 2");
+        }
+
+        @Test
+        void writes_a_schema_that_contains_itself_only_without_an_envelope() {
+            SchemaBuilder node = SchemaBuilder.struct().optional();
+            node.field("next", node);
+            Struct chain = new Struct(node).put("next", new Struct(node));
+
+            assertThat(write(plain, node, chain)).isEqualTo("{\"next\":{\"next\":null}}");
+            assertThatThrownBy(() -> write(enveloped, node, chain))
+                    .hasMessageStartingWith("The value's schema cannot be written as JSON");
         }
 
         @Test
@@ -253,6 +303,14 @@ class ExactJsonConverterTest {
                     .hasMessageContaining(message)
                     .hasMessageNotContaining("secret")
                     .hasNoCause();
+        }
+
+        @Test
+        void refuses_to_write_a_list_that_contains_itself() {
+            List<Object> outer = new ArrayList<>();
+            outer.add(List.of(outer));
+
+            assertThatThrownBy(() -> write(plain, null, outer)).hasMessageContaining("exceeds a limit");
         }
 
         @Test

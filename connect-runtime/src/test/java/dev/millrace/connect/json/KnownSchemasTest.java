@@ -3,12 +3,14 @@ package dev.millrace.connect.json;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -110,6 +112,7 @@ class KnownSchemasTest {
     void records_share_the_instance_of_their_schema() {
         Schema first =
                 converter.toConnectData("t", (INT8 + "1}").getBytes(UTF_8)).schema();
+        converter.toConnectData("t", (INT8.replace("int8", "int16") + "1}").getBytes(UTF_8));
 
         assertThat(converter.toConnectData("t", (INT8 + "2}").getBytes(UTF_8)).schema())
                 .isSameAs(first);
@@ -130,11 +133,34 @@ class KnownSchemasTest {
     }
 
     @Test
-    void a_payload_beyond_the_generators_buffer_is_whole() {
+    void a_large_payload_is_whole() {
         String text = "ä\n".repeat(50_000);
 
         assertThat(converter.fromConnectData("t", Schema.STRING_SCHEMA, text))
                 .isEqualTo(configured(new JsonConverter(), 1).fromConnectData("t", Schema.STRING_SCHEMA, text));
+    }
+
+    @Test
+    void a_refused_value_leaves_nothing_in_the_next_record() {
+        Schema list = SchemaBuilder.array(Schema.INT8_SCHEMA).build();
+        byte[] before = converter.fromConnectData("t", list, List.of((byte) 1));
+
+        assertThatThrownBy(() -> converter.fromConnectData("t", list, List.of((byte) 2, "3")))
+                .isInstanceOf(DataException.class);
+
+        assertThat(converter.fromConnectData("t", list, List.of((byte) 1))).isEqualTo(before);
+    }
+
+    @Test
+    void an_equal_schema_stands_for_the_known_one_and_another_does_not() {
+        SchemaBuilder row = SchemaBuilder.struct().field("a", Schema.OPTIONAL_INT8_SCHEMA);
+        byte[] first = converter.fromConnectData("t", row.build(), new Struct(row.build()));
+        Schema equal = row.build();
+
+        assertThat(converter.fromConnectData("t", equal, new Struct(equal))).isEqualTo(first);
+        assertThatThrownBy(() -> converter.fromConnectData(
+                        "t", equal, new Struct(row.name("other").build())))
+                .hasMessageContaining("is a struct of another schema");
     }
 
     @Nested
@@ -170,34 +196,19 @@ class KnownSchemasTest {
         }
     }
 
-    @Nested
-    class TheReadPrefixes {
+    @ParameterizedTest
+    @ValueSource(ints = {10, ReadSchemas.BYTES_MAX / 2})
+    void read_schemas_are_bounded_in_number_and_bytes(int docBytes) {
+        JsonConverter bounded = configured(new ExactJsonConverter(), docBytes == 10 ? 2 : 1_000);
+        IntFunction<Schema> read = version -> bounded.toConnectData(
+                        "t",
+                        INT8.replace("}", ",\"version\":" + version + ",\"doc\":\"" + "x".repeat(docBytes) + "\"}")
+                                .concat("1}")
+                                .getBytes(UTF_8))
+                .schema();
+        List<Schema> schemas = IntStream.range(0, 3).mapToObj(read).toList();
 
-        private byte[] record(int number, int bytes) {
-            byte[] record = Arrays.copyOf(("#" + number).getBytes(UTF_8), bytes + 2);
-            record[bytes - 1] = ':';
-            return record;
-        }
-
-        @Test
-        void end_at_the_colon() {
-            var prefixes = new ReadPrefixes(2);
-            prefixes.add("a:  1}".getBytes(UTF_8), 4, null);
-
-            assertThat(prefixes.of("a:2}".getBytes(UTF_8)).length()).isEqualTo(2);
-            assertThat(prefixes.of("b:2}".getBytes(UTF_8))).isNull();
-        }
-
-        @ParameterizedTest
-        @ValueSource(ints = {10, ReadPrefixes.BYTES_MAX / 2})
-        void are_bounded_in_number_and_bytes(int bytes) {
-            var prefixes = new ReadPrefixes(bytes == 10 ? 2 : 1_000);
-            for (int i = 0; i < 3; i++) {
-                prefixes.add(record(i, bytes), bytes, null);
-            }
-
-            assertThat(prefixes.of(record(0, bytes))).isNull();
-            assertThat(prefixes.of(record(2, bytes))).isNotNull();
-        }
+        assertThat(read.apply(2)).isSameAs(schemas.get(2));
+        assertThat(read.apply(0)).isNotSameAs(schemas.get(0)).isEqualTo(schemas.get(0));
     }
 }

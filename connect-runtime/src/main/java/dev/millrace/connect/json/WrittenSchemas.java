@@ -1,0 +1,106 @@
+package dev.millrace.connect.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.cache.Cache;
+import org.apache.kafka.common.cache.LRUCache;
+import org.apache.kafka.common.cache.SynchronizedCache;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Caches each schema's plan, and the bytes that its records start with. Thread-safe. */
+final class WrittenSchemas {
+
+    /** A schema, prepared for writing. */
+    static final class Prepared {
+
+        final @Nullable Plan plan;
+
+        /** All bytes before the payload. */
+        final byte[] prefix;
+
+        private final List<Snapshot> builders = new ArrayList<>();
+
+        private Prepared(@Nullable Schema schema, byte[] prefix) {
+            var parts = new IdentityHashMap<Schema, Plan>();
+            this.plan = Plan.of(schema, parts);
+            this.prefix = prefix;
+            for (Schema part : parts.keySet()) {
+                if (part instanceof SchemaBuilder builder) {
+                    builders.add(Snapshot.of(builder));
+                }
+            }
+        }
+
+        private boolean isCurrent() {
+            for (int i = 0; i < builders.size(); i++) {
+                if (!builders.get(i).isCurrent()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** Connectors may use a builder as a schema, or as a part of one, and change it between two records. */
+    private record Snapshot(
+            SchemaBuilder builder, Schema state, @Nullable Map<String, String> parameters) {
+
+        static Snapshot of(SchemaBuilder builder) {
+            Map<String, String> parameters = builder.parameters(); // A built schema has only a view of them.
+            return new Snapshot(builder, builder.build(), parameters == null ? null : new HashMap<>(parameters));
+        }
+
+        boolean isCurrent() {
+            return state.isOptional() == builder.isOptional()
+                    && Objects.equals(state.name(), builder.name())
+                    && Objects.equals(state.version(), builder.version())
+                    && Objects.equals(state.doc(), builder.doc())
+                    && Objects.equals(state.defaultValue(), builder.defaultValue())
+                    && Objects.equals(parameters, builder.parameters())
+                    && (state.type() != Schema.Type.STRUCT
+                            || state.fields().size() == builder.fields().size());
+        }
+    }
+
+    private final @Nullable SchemaWriter writer;
+    private final Cache<Schema, Prepared> cache;
+    private final Prepared schemaless;
+    private volatile Prepared last;
+
+    /** @param writer null for records without an envelope */
+    WrittenSchemas(@Nullable SchemaWriter writer, int schemasMax) {
+        this.writer = writer;
+        this.cache = new SynchronizedCache<>(new LRUCache<>(schemasMax));
+        this.schemaless = prepare(null);
+        this.last = schemaless;
+    }
+
+    Prepared of(@Nullable Schema schema) {
+        if (schema == null) {
+            return schemaless;
+        }
+        Prepared before = last;
+        Prepared prepared = before.plan != null && before.plan.isFor(schema) ? before : cache.get(schema);
+        if (prepared == null || !prepared.isCurrent()) {
+            prepared = prepare(schema);
+            cache.put(schema, prepared);
+        }
+        if (!prepared.equals(before)) {
+            last = prepared;
+        }
+        return prepared;
+    }
+
+    private Prepared prepare(@Nullable Schema schema) {
+        String prefix = writer == null ? "" : "{\"schema\":" + writer.text(schema) + ",\"payload\":";
+        return new Prepared(schema, prefix.getBytes(UTF_8));
+    }
+}
