@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.millrace.schemas.registry.purity.Deterministic;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.concurrent.Executor;
@@ -62,9 +61,9 @@ class ArchitectureTest {
             .mayNotAccessAnyLayer();
 
     @ArchTest
-    static final ArchRule deterministic_packages_have_no_threads_clocks_or_sockets = noClasses()
-            .that(describe(
-                    "are @Deterministic", (JavaClass type) -> type.getPackage().isAnnotatedWith(Deterministic.class)))
+    static final ArchRule only_rest_and_store_have_threads_clocks_or_sockets = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.millrace.schemas.registry", "..registry.rest", "..registry.store")
             .should()
             .dependOnClassesThat(describe(
                     "do I/O or vary",

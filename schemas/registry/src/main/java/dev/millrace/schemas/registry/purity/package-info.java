@@ -1,3 +1,0 @@
-/** Annotations that state what a package may use. */
-@Deterministic
-package dev.millrace.schemas.registry.purity;
