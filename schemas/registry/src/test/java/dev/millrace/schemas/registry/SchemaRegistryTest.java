@@ -187,6 +187,20 @@ class SchemaRegistryTest {
         }
 
         @Test
+        void an_id_that_another_node_has_deleted_and_imported_has_its_new_schema() {
+            SchemaRegistry first = registry;
+            register("a", V1);
+            registry = new SchemaRegistry(log);
+            call("DELETE", "/subjects/a", null);
+            call("PUT", "/mode", "{'mode':'IMPORT'}");
+            call("POST", "/subjects/a/versions", body(BREAKING, "'id':1"));
+
+            registry = first;
+
+            get("/schemas/ids/1/schema").is(BREAKING);
+        }
+
+        @Test
         void concurrent_clients_get_different_ids() {
             assertThat(IntStream.range(0, 40)
                             .parallel()

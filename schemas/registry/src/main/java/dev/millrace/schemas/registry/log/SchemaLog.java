@@ -17,8 +17,8 @@ public interface SchemaLog extends AutoCloseable {
     /** Runs a query after all writes that any node has acknowledged are applied. */
     <T> T read(Supplier<T> query);
 
-    /** Runs a query on the entries applied so far, without calling a broker. */
-    <T> T readApplied(Supplier<T> query);
+    /** Reads as {@link #read} does if the brokers answer at once. Otherwise it runs the query on the entries applied so far. */
+    <T> T readAvailable(Supplier<T> query);
 
     /**
      * Decides on the complete state, stores the entries directly behind that state, applies them, and returns the answer. A command may be

@@ -58,9 +58,9 @@ final class SchemaRoutes {
         return known(request, () -> queries.withGuid(guid).map(version -> answer(Json.object(), version, request)));
     }
 
-    /** The schema of an id never changes, so only an unknown id needs the brokers. Consumers then go on while those are away. */
+    /** Only an unknown id waits for the brokers, so consumers go on while those are away. */
     private ObjectNode known(Request request, Supplier<Optional<ObjectNode>> query) {
-        return log.readApplied(query).or(() -> log.read(query)).orElseThrow(() -> notFound(request));
+        return log.readAvailable(query).or(() -> log.read(query)).orElseThrow(() -> notFound(request));
     }
 
     private ObjectNode answer(ObjectNode start, SchemaVersion version, Request request) {

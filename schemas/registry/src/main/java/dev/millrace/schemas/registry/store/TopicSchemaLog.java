@@ -2,23 +2,34 @@ package dev.millrace.schemas.registry.store;
 
 import dev.millrace.schemas.registry.log.Decision;
 import dev.millrace.schemas.registry.log.Entry;
+import dev.millrace.schemas.registry.log.LogException;
 import dev.millrace.schemas.registry.log.SchemaLog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The registry's log in a topic of any Kafka cluster. It has no thread and sends no request while it is idle. Any thread. */
 public final class TopicSchemaLog implements SchemaLog {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TopicSchemaLog.class);
+
     /** Outlasts the failover of a broker. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration AVAILABLE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration UNAVAILABLE_PAUSE = Duration.ofSeconds(5);
 
     private final String topic;
     private final Duration timeout;
     private final Replay replay;
     private final TopicReader reader;
     private final TopicWriter writer;
+
+    /** Until this time, {@link #readAvailable} calls no broker, so that its callers don't wait one after another. */
+    private volatile long unavailableUntilNs = System.nanoTime();
 
     TopicSchemaLog(String topic, Supplier<Map<String, Object>> settings, Duration timeout, Consumer<Entry> state) {
         var clients = new Clients(topic, settings);
@@ -50,7 +61,16 @@ public final class TopicSchemaLog implements SchemaLog {
     }
 
     @Override
-    public <T> T readApplied(Supplier<T> query) {
+    public <T> T readAvailable(Supplier<T> query) {
+        if (System.nanoTime() - unavailableUntilNs >= 0) {
+            var deadline = new Deadline(topic, AVAILABLE_TIMEOUT);
+            try {
+                deadline.retry(() -> reader.catchUp(deadline));
+            } catch (LogException e) {
+                LOG.debug("Answering from the schemas read so far: topic={} error={}", topic, e.getMessage());
+                unavailableUntilNs = System.nanoTime() + UNAVAILABLE_PAUSE.toNanos();
+            }
+        }
         return replay.query(query);
     }
 

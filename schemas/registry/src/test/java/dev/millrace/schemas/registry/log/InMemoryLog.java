@@ -62,9 +62,9 @@ public final class InMemoryLog implements SchemaLog.Factory {
         }
 
         @Override
-        public <T> T readApplied(Supplier<T> query) {
+        public <T> T readAvailable(Supplier<T> query) {
             synchronized (InMemoryLog.this) {
-                return query.get();
+                return failure == null ? read(query) : query.get();
             }
         }
 

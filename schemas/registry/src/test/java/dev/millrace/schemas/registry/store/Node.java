@@ -47,6 +47,10 @@ final class Node implements AutoCloseable {
         return log.read(() -> List.copyOf(applied));
     }
 
+    List<String> readAvailable() {
+        return log.readAvailable(() -> List.copyOf(applied));
+    }
+
     @Override
     public void close() {
         log.close();

@@ -261,7 +261,7 @@ class TopicSchemaLogTest {
             Node node = open(new Node(topic, nowhere, Duration.ofMillis(200)));
 
             assertRefused(node::read, Kind.TIMEOUT, topic);
-            assertThat(node.log().readApplied(() -> "applied")).isEqualTo("applied");
+            assertThat(node.log().readAvailable(() -> "applied")).isEqualTo("applied");
         }
     }
 
@@ -345,6 +345,16 @@ class TopicSchemaLogTest {
             assertThat(answers).map(answer -> answer.split("=")[1]).doesNotHaveDuplicates();
             assertThat(nodes).allSatisfy(node -> assertThat(node.read()).containsExactlyInAnyOrderElementsOf(answers));
             assertThat(uncommittedEntries()).hasSameElementsAs(answers);
+        }
+
+        @Test
+        void a_node_that_never_waits_for_the_brokers_still_sees_the_writes_of_others() {
+            Node node = node();
+            node.append("a");
+
+            node().append("b");
+
+            await().untilAsserted(() -> assertThat(node.readAvailable()).containsExactly("a=1", "b=2"));
         }
 
         @Test
