@@ -17,14 +17,19 @@ public final class AvroSchema {
     /** The levels of records, arrays and maps, also through names and references. */
     public static final int DEPTH_MAX = 100;
 
+    /** @param problems the first reasons why the reader can't read all records of the writer; none if it can */
+    public record Comparison(List<String> problems, int steps) {}
+
     private final Schema schema;
     private final Collection<Schema> namedTypes;
     private final String canonicalText;
+    private final int steps;
 
-    private AvroSchema(Schema schema, Collection<Schema> namedTypes, String canonicalText) {
+    private AvroSchema(Schema schema, Collection<Schema> namedTypes, String canonicalText, int steps) {
         this.schema = schema;
         this.namedTypes = namedTypes;
         this.canonicalText = canonicalText;
+        this.steps = steps;
     }
 
     /**
@@ -38,6 +43,7 @@ public final class AvroSchema {
         var names = new ParseContext(NameValidator.NO_VALIDATION);
         Schema.Parser parser = new Schema.Parser(names).setValidateDefaults(false);
         try {
+            FullNames.check(texts);
             List<Schema> references = new ArrayList<>();
             for (String text : texts) {
                 references.add(parser.parseInternal(text));
@@ -45,7 +51,8 @@ public final class AvroSchema {
             Schema unresolved = references.remove(references.size() - 1);
             Nesting.check(unresolved, names, budget);
             Schema schema = resolve(unresolved, names);
-            return new AvroSchema(schema, names.typesByName().values(), schema.toString(references, false));
+            int steps = budget.spent() + texts.stream().mapToInt(String::length).sum();
+            return new AvroSchema(schema, names.typesByName().values(), schema.toString(references, false), steps);
         } catch (RegistryException e) {
             throw e;
         } catch (RuntimeException e) { // Avro also answers bad input with NullPointerException and others.
@@ -86,6 +93,11 @@ public final class AvroSchema {
         Validation.check(namedTypes, strict);
     }
 
+    /** Returns the cost of parsing: the steps of reading, and one for each character. */
+    public int steps() {
+        return steps;
+    }
+
     /** Returns the text that Confluent's registry stores: Avro's own, with referenced types by name. */
     public String canonicalText() {
         return canonicalText;
@@ -110,10 +122,8 @@ public final class AvroSchema {
         return NormalForm.of(resolvedText());
     }
 
-    /** Returns the first reasons why this schema can't read all records of another; none if it can. */
-    public List<String> problemsReading(AvroSchema writer) {
-        return Resolution.mismatches(schema, writer.schema).stream()
-                .map(Mismatch::describe)
-                .toList();
+    /** Compares this schema, as the reader, with a writer's. */
+    public Comparison reading(AvroSchema writer) {
+        return Resolution.compare(schema, writer.schema);
     }
 }

@@ -23,8 +23,13 @@ final class Budget {
         if (steps > STEPS_MAX) {
             throw new RegistryException(
                     ErrorCode.INVALID_SCHEMA,
-                    task + " takes more than " + STEPS_MAX + " steps: use fewer types that contain each other");
+                    task + " takes more than " + STEPS_MAX
+                            + " steps: use fewer types that contain each other or share a name");
         }
+    }
+
+    int spent() {
+        return steps;
     }
 
     /** Returns the depth if it is allowed. */

@@ -37,8 +37,11 @@ final class Resolution {
 
     private Resolution() {}
 
-    static List<Mismatch> mismatches(Schema reader, Schema writer) {
-        return new Resolution().compare(reader, writer, 0);
+    static AvroSchema.Comparison compare(Schema reader, Schema writer) {
+        var resolution = new Resolution();
+        List<Mismatch> mismatches = resolution.compare(reader, writer, 0);
+        return new AvroSchema.Comparison(
+                mismatches.stream().map(Mismatch::describe).toList(), resolution.budget.spent());
     }
 
     private List<Mismatch> compare(Schema reader, Schema writer, int depth) {

@@ -1,19 +1,28 @@
 package dev.millrace.schemas.registry.command;
 
 import dev.millrace.schemas.registry.avro.AvroSchema;
+import dev.millrace.schemas.registry.error.ErrorCode;
 import dev.millrace.schemas.registry.error.RegistryException;
 import dev.millrace.schemas.registry.model.CompatibilityLevel;
 import dev.millrace.schemas.registry.model.SchemaVersion;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks a new schema against earlier versions. */
+/** Checks one new schema against earlier versions. */
 final class CompatibilityCheck {
 
-    private final Parser parser;
+    /** The steps for all versions together. A single version stays below it. */
+    private static final int STEPS_MAX = 10_000_000;
 
-    CompatibilityCheck(Parser parser) {
+    private final Parser parser;
+    private final AvroSchema schema;
+    private final CompatibilityLevel level;
+    private int steps;
+
+    CompatibilityCheck(Parser parser, AvroSchema schema, CompatibilityLevel level) {
         this.parser = parser;
+        this.schema = schema;
+        this.level = level;
     }
 
     /**
@@ -21,12 +30,20 @@ final class CompatibilityCheck {
      *
      * @param earlier in ascending order
      */
-    List<String> problems(AvroSchema schema, List<SchemaVersion> earlier, CompatibilityLevel level) {
+    List<String> problems(List<SchemaVersion> earlier) {
         if (level == CompatibilityLevel.NONE) {
             return List.of();
         }
         for (int i = earlier.size() - 1; i >= 0; i--) {
-            List<String> problems = problems(schema, earlier.get(i), level);
+            if (steps > STEPS_MAX) {
+                throw new RegistryException(
+                        ErrorCode.INVALID_SCHEMA,
+                        "Comparing the schema with " + earlier.size() + " versions takes more than " + STEPS_MAX
+                                + " steps: delete the versions up to "
+                                + earlier.get(i).version()
+                                + ", or use a level that is not transitive");
+            }
+            List<String> problems = problems(earlier.get(i));
             if (!problems.isEmpty() || !level.isTransitive()) {
                 return problems;
             }
@@ -34,7 +51,7 @@ final class CompatibilityCheck {
         return List.of();
     }
 
-    private List<String> problems(AvroSchema schema, SchemaVersion version, CompatibilityLevel level) {
+    private List<String> problems(SchemaVersion version) {
         String name = "version " + version.version();
         if (!version.definition().isAvro()) {
             return List.of(name + " is of type " + version.definition().type() + ", not AVRO");
@@ -45,13 +62,20 @@ final class CompatibilityCheck {
         } catch (RegistryException e) {
             return List.of(name + " can't be compared: " + e.line());
         }
+        steps += old.steps();
         List<String> problems = new ArrayList<>();
         if (level.isBackward()) {
-            schema.problemsReading(old).forEach(why -> problems.add("the new schema can't read " + name + ": " + why));
+            compare(schema, old).forEach(why -> problems.add("the new schema can't read " + name + ": " + why));
         }
         if (level.isForward()) {
-            old.problemsReading(schema).forEach(why -> problems.add(name + " can't read the new schema: " + why));
+            compare(old, schema).forEach(why -> problems.add(name + " can't read the new schema: " + why));
         }
         return problems;
+    }
+
+    private List<String> compare(AvroSchema reader, AvroSchema writer) {
+        AvroSchema.Comparison comparison = reader.reading(writer);
+        steps += comparison.steps();
+        return comparison.problems();
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.schemas.registry.model.Metadata;
 import dev.millrace.schemas.registry.model.SchemaVersion;
 import dev.millrace.schemas.registry.state.RegistryState;
 import dev.millrace.schemas.registry.state.Versions;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,11 +18,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the version of a subject that has a client's schema. The index finds the text as it was sent, which needs no parser and serves
- * all schema types, and then its canonical text. Last, fingerprints find a version that is spelt differently.
+ * all schema types, and then its canonical text. Last, fingerprints find a recent version that is spelt differently.
  */
 final class Lookup {
 
     private static final Logger LOG = LoggerFactory.getLogger(Lookup.class);
+
+    /** Ends the search by fingerprint, which would otherwise parse the subject's whole history for each new schema. */
+    private static final int STEPS_MAX = 4_000_000;
 
     private final RegistryState state;
     private final Versions versions;
@@ -71,13 +75,32 @@ final class Lookup {
 
     private Optional<SchemaVersion> equivalent(
             String subject, Definition definition, Predicate<SchemaVersion> acceptable) {
-        return versions.newestFirst(subject)
-                .filter(version -> acceptable.test(version) && isEquivalent(definition, version))
-                .findFirst();
+        List<SchemaVersion> candidates = versions.newestFirst(subject)
+                .filter(version -> acceptable.test(version) && mayBeEquivalent(definition, version))
+                .toList();
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        UUID sought = parser.fingerprint(subject, definition).hash();
+        int steps = 0;
+        for (int i = 0; i < candidates.size() && steps <= STEPS_MAX; i++) {
+            SchemaVersion version = candidates.get(i);
+            try {
+                Parser.Fingerprint stored = parser.fingerprint(subject, version.definition());
+                if (stored.hash().equals(sought)) {
+                    return Optional.of(version);
+                }
+                steps += stored.steps();
+            } catch (RegistryException e) {
+                LOG.debug("A stored schema can't be parsed: subject={} version={}", subject, version.version(), e);
+                steps += version.definition().text().length();
+            }
+        }
+        return Optional.empty();
     }
 
     /** A client may send a schema with its references written out, and without the version in its metadata. */
-    private boolean isEquivalent(Definition sought, SchemaVersion version) {
+    private static boolean mayBeEquivalent(Definition sought, SchemaVersion version) {
         Definition stored = version.definition();
         Metadata metadata = sought.metadataOrEmpty();
         return stored.isAvro()
@@ -85,18 +108,6 @@ final class Lookup {
                         || Set.copyOf(sought.references()).equals(Set.copyOf(stored.references())))
                 && Objects.equals(sought.ruleSet(), stored.ruleSet())
                 && (metadata.version() == null || metadata.version().equals(String.valueOf(version.version())))
-                && metadata.withVersion(null).equals(stored.metadataOrEmpty().withVersion(null))
-                && hasMeaningOf(sought, version);
-    }
-
-    private boolean hasMeaningOf(Definition sought, SchemaVersion version) {
-        String subject = version.subject();
-        UUID fingerprint = parser.fingerprint(subject, sought);
-        try {
-            return fingerprint.equals(parser.fingerprint(subject, version.definition()));
-        } catch (RegistryException e) {
-            LOG.debug("A stored schema can't be parsed: subject={} version={}", subject, version.version(), e);
-            return false;
-        }
+                && metadata.withVersion(null).equals(stored.metadataOrEmpty().withVersion(null));
     }
 }

@@ -29,9 +29,12 @@ final class Parser {
     /** A request's schema, and the definition that is stored for it. */
     record Parsed(Definition definition, AvroSchema schema) {}
 
+    /** A hash of {@link AvroSchema#meaning}, and the schema's {@link AvroSchema#steps}. */
+    record Fingerprint(UUID hash, int steps) {}
+
     private final Versions versions;
     private final TextCache<AvroSchema> schemas = new TextCache<>(PARSED_CHARS_MAX);
-    private final TextCache<UUID> fingerprints = new TextCache<>(FINGERPRINTED_CHARS_MAX);
+    private final TextCache<Fingerprint> fingerprints = new TextCache<>(FINGERPRINTED_CHARS_MAX);
 
     Parser(Versions versions) {
         this.versions = versions;
@@ -76,17 +79,16 @@ final class Parser {
         return schemas.get(References.texts(versions, subject, definition, references), AvroSchema::parse);
     }
 
-    /** Returns a hash of {@link AvroSchema#meaning}. */
-    UUID fingerprint(String subject, Definition definition) {
-        return fingerprints.get(
-                References.texts(versions, subject, definition, Visibility.ALL),
-                texts -> UUID.nameUUIDFromBytes(
-                        schemas.get(texts, AvroSchema::parse).meaning().getBytes(UTF_8)));
+    Fingerprint fingerprint(String subject, Definition definition) {
+        return fingerprints.get(References.texts(versions, subject, definition, Visibility.ALL), texts -> {
+            AvroSchema schema = schemas.get(texts, AvroSchema::parse);
+            return new Fingerprint(UUID.nameUUIDFromBytes(schema.meaning().getBytes(UTF_8)), schema.steps());
+        });
     }
 
     static RegistryException tooLarge() {
         return new RegistryException(
                 ErrorCode.SCHEMA_TOO_LARGE,
-                "The schema takes more than " + SCHEMA_BYTES_MAX + " bytes: shorten it, or split it with references");
+                "The schema takes more than " + SCHEMA_BYTES_MAX + " bytes as a JSON string: shorten it, or split it with references");
     }
 }

@@ -59,9 +59,9 @@ final class References {
         }
         requireFew(definition.references().size());
         for (Reference reference : definition.references()) {
-            SchemaVersion target = target(subject, reference);
             if (names.add(reference.name())) {
                 requireFew(names.size());
+                SchemaVersion target = target(subject, reference);
                 collect(target.subject(), target.definition());
             }
         }

@@ -30,14 +30,12 @@ public final class Registration {
     private final Versions versions;
     private final Parser parser;
     private final Lookup lookup;
-    private final CompatibilityCheck compatibility;
 
     Registration(RegistryState state, Parser parser) {
         this.state = state;
         this.versions = state.versions();
         this.parser = parser;
         this.lookup = new Lookup(state, parser);
-        this.compatibility = new CompatibilityCheck(parser);
     }
 
     /**
@@ -115,8 +113,8 @@ public final class Registration {
     }
 
     private void requireCompatible(String subject, Parsed parsed, Config config) {
-        List<String> problems =
-                compatibility.problems(parsed.schema(), versions.of(subject, Visibility.LIVE), config.level());
+        List<String> problems = new CompatibilityCheck(parser, parsed.schema(), config.level())
+                .problems(versions.of(subject, Visibility.LIVE));
         if (!problems.isEmpty()) {
             throw new RegistryException(
                     ErrorCode.INCOMPATIBLE_SCHEMA,
@@ -142,7 +140,7 @@ public final class Registration {
 
     private List<String> problems(SchemaRequest request, List<SchemaVersion> earlier) {
         Config config = state.config(request.subject());
-        return compatibility.problems(candidate(request, config).schema(), earlier, config.level());
+        return new CompatibilityCheck(parser, candidate(request, config).schema(), config.level()).problems(earlier);
     }
 
     private SchemaVersion imported(SchemaRequest request) {

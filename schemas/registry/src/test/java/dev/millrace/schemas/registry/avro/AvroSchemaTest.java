@@ -17,7 +17,7 @@ class AvroSchemaTest {
 
     @Test
     void the_depth_is_limited_in_the_text_and_through_names() {
-        assertThat(parse(arrays(100)).problemsReading(parse(arrays(100)))).isEmpty();
+        assertThat(parse(arrays(100)).reading(parse(arrays(100))).problems()).isEmpty();
         for (String deep : List.of(
                 arrays(101),
                 arrays(20_000),
@@ -36,6 +36,17 @@ class AvroSchemaTest {
     }
 
     @Test
+    void a_long_namespace_for_many_names_is_refused() {
+        String space = "n".repeat(10_000);
+        String aliases = "'fields':[],'aliases':" + union(5_000, i -> "'A" + i + "'");
+
+        for (String name : List.of("'name':'R','namespace':'" + space + "'", "'name':'" + space + ".R'")) {
+            assertThatThrownBy(() -> parse("{'type':'record'," + name + "," + aliases + "}"))
+                    .hasMessageContaining("shorten its namespaces");
+        }
+    }
+
+    @Test
     void defaults_that_never_end_or_double_at_each_level_are_refused() {
         assertThatThrownBy(
                         () -> parse(record("R", field("f", "'R','default':{}"))).validate(true))
@@ -47,7 +58,7 @@ class AvroSchemaTest {
 
     @Test
     void a_mismatch_with_exponentially_many_paths_is_listed_ten_times() {
-        assertThat(parse(doubling("'int'", "")).problemsReading(parse(doubling("'long'", ""))))
+        assertThat(parse(doubling("'int'", "")).reading(parse(doubling("'long'", ""))).problems())
                 .hasSize(10)
                 .allMatch(problem -> problem.contains("is written as long and read as int"));
     }
@@ -56,7 +67,7 @@ class AvroSchemaTest {
     void wide_unions_are_compared() {
         String wide = union(5_000, i -> record("R" + i, field("f", "'int'")));
 
-        assertThat(parse(wide.replace("'int'", "'long'")).problemsReading(parse(wide)))
+        assertThat(parse(wide.replace("'int'", "'long'")).reading(parse(wide)).problems())
                 .isEmpty();
     }
 
@@ -73,7 +84,7 @@ class AvroSchemaTest {
                             .getType()
                     == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
 
-            assertThat(parse(reader).problemsReading(parse(writer)).isEmpty())
+            assertThat(parse(reader).reading(parse(writer)).problems().isEmpty())
                     .as("seed " + seed)
                     .isEqualTo(expected);
             compatible += expected ? 1 : 0;

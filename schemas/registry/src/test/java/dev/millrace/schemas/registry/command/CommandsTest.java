@@ -136,6 +136,25 @@ class CommandsTest {
     }
 
     @Test
+    void the_work_on_a_history_of_small_schemas_with_a_large_reference_is_limited() {
+        register("large", "{'type':'fixed','name':'L','size':1,'doc':'" + "x".repeat(900_000) + "'}");
+        var large = new Reference("L", "large", 1);
+        setLevel("a", "FULL_TRANSITIVE");
+        for (int i = 1; i <= 13; i++) {
+            register("a", "{'type':'array','items':'L','x':" + i + ",'y':0}", large);
+        }
+        String next = "{'type':'array','items':'L'}";
+        String firstReordered = "{'type':'array','items':'L','y':0,'x':1}";
+
+        assertThatThrownBy(() -> register("a", next, large))
+                .hasMessageContainingAll("13 versions", "10000000 steps", "delete the versions up to 1,");
+        assertThat(register("a", "{'type':'array','items':'L','x':1,'y':0}", large).version()).isEqualTo(1);
+        setLevel("a", "FULL");
+        assertThat(register("a", next, large).version()).isEqualTo(14);
+        assertThat(register("a", firstReordered, large).version()).isEqualTo(15);
+    }
+
+    @Test
     void the_entries_of_other_registries_are_read_and_their_ids_respected() {
         given("{'keytype':'NOOP','magic':0}", null);
         given("{'keytype':'CONTEXT','tenant':'default','context':'.eu','magic':0}", "{'context':'.eu'}");
