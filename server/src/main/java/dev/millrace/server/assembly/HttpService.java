@@ -60,10 +60,13 @@ class HttpService {
         if (!settings.has(Role.SCHEMAS)) {
             return;
         }
-        rest = new RestRoutes();
         registry = new RegistryRoutes(schemas, this::registryClientSettings);
         HttpListener listener = HttpListener.parse(listeners);
-        HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), rest, registry);
+        AllowedHosts hosts = AllowedHosts.of(settings, listener);
+        rest = settings.has(Role.CONNECT) ? new RestRoutes() : null;
+        HttpServer http = rest == null
+                ? HttpServer.bind(listener, hosts, registry)
+                : HttpServer.bind(listener, hosts, rest, registry);
         servers.add(http);
         HttpListener further = schemas.listener();
         if (further != null) {
@@ -80,16 +83,14 @@ class HttpService {
     }
 
     void serve(@Observes @Priority(Starting.HTTP_SERVES) Starting starting) {
-        if (rest == null) {
-            return;
+        if (registry != null) {
+            bootstrapServers.complete(broker.bootstrapServers());
         }
-        bootstrapServers.complete(broker.bootstrapServers());
-        Set<Object> resources = new HashSet<>();
-        if (connect.isHere()) {
-            resources.addAll(ConnectResources.of(connect.unstarted()));
+        if (rest != null) {
+            Set<Object> resources = new HashSet<>(ConnectResources.of(connect.unstarted()));
             resources.add(new StartOnFirstRequest(connect));
+            rest.serve(resources);
         }
-        rest.serve(resources);
     }
 
     Optional<String> address() {

@@ -3,6 +3,7 @@ package dev.millrace.server.http;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.ServerConfig;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpHandler;
@@ -73,7 +74,14 @@ public final class HttpServer implements AutoCloseable {
      */
     public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, RegistryRoutes registry) {
         HttpHandler schemas = limited(REGISTRY_THREADS, REGISTRY_WAITING_MAX, registry.handler());
-        return start(listener, allowedHosts, HttpLimits.DEFAULT, schemas);
+        HttpHandler others = Refusal.always(
+                StatusCodes.NOT_FOUND,
+                "This address has only the schema registry, such as /subjects: for connectors, add connect to "
+                        + ServerConfig.PROCESS_ROLES + " and call " + ServerConfig.HTTP_LISTENERS);
+        return start(listener, allowedHosts, HttpLimits.DEFAULT, exchange -> {
+            String path = exchange.getRequestPath();
+            (path.equals("/") || RegistryRoutes.includes(path) ? schemas : others).handleRequest(exchange);
+        });
     }
 
     private static HttpServer start(

@@ -16,7 +16,7 @@ public final class RegistryRoutes implements AutoCloseable {
 
     /** Clients with a slash at the end of their URL send two. */
     private static final Pattern PATH =
-            Pattern.compile("/+(subjects|schemas|compatibility|config|mode|associations)(/|$)");
+            Pattern.compile("/+(subjects|schemas|compatibility|config|mode|contexts|associations)(/|$)");
 
     private final RegistrySettings settings;
     private final Supplier<Map<String, Object>> clientSettings;

@@ -1,6 +1,5 @@
 package dev.millrace.server.http;
 
-import dev.millrace.server.config.ServerConfig;
 import io.undertow.server.HttpHandler;
 import io.undertow.servlet.Servlets;
 import io.undertow.servlet.api.DeploymentInfo;
@@ -25,7 +24,7 @@ public final class RestRoutes implements AutoCloseable {
     /**
      * Starts to answer requests.
      *
-     * @param served instances of JAX-RS resource and provider classes; none for a process without a worker
+     * @param served instances of JAX-RS resource and provider classes
      */
     public void serve(Set<Object> served) {
         resources.complete(served);
@@ -36,12 +35,6 @@ public final class RestRoutes implements AutoCloseable {
     }
 
     private static HttpHandler deploy(Set<Object> resources) {
-        if (resources.isEmpty()) {
-            return Refusal.always(
-                    StatusCodes.NOT_FOUND,
-                    "This server has only the schema registry, such as /subjects: add connect to "
-                            + ServerConfig.PROCESS_ROLES + " for connectors");
-        }
         ResteasyDeployment deployment = new ResteasyDeploymentImpl();
         List<Object> served = resources.stream()
                 .filter(resource -> resource.getClass().isAnnotationPresent(Path.class))

@@ -61,6 +61,7 @@ class HttpServiceTest {
 
             assertThat(calls.register("orders", "Order").statusCode()).isEqualTo(200);
             assertThat(cluster.hasTopic("mine")).isTrue();
+            assertThat(calls.get("/").body()).isEqualTo("{}");
             assertThat(calls.get("/connectors").body()).contains("404", "add connect to process.roles");
         }
     }

@@ -89,7 +89,7 @@ class SchemaRegistryTest {
             get("/subjects/words/versions/1/schema").is("'string'");
             call("POST", "/subjects/words", body("'string'")).is(version);
             get("/schemas").is("[" + version + "]");
-            get("/schemas/ids/1").is("{" + shared + "}");
+            get("/schemas/ids/1").is("{'subject':'words','version':1," + shared + "}");
             get("/schemas/ids/1?subject=words&fetchMaxId=true")
                     .is("{'subject':'words','version':1,'maxId':1," + shared + "}");
             get("/schemas/ids/1/schema").is("'string'");
@@ -246,6 +246,26 @@ class SchemaRegistryTest {
         }
 
         @Test
+        void an_override_is_also_the_mode_of_a_subject_with_its_own() {
+            call("PUT", "/mode/a", "{'mode':'READWRITE'}");
+            call("PUT", "/mode", "{'mode':'READONLY_OVERRIDE'}");
+
+            get("/mode/a").is("{'mode':'READONLY_OVERRIDE'}");
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"'name':'Größe','type':'int'", "'name':'note','type':'string','default':null"})
+        void a_field_that_older_registries_took_needs_an_import_or_a_setting(String field) {
+            String schema = "{'type':'record','name':'R','fields':[{" + field + "}]}";
+            call("PUT", "/config/lenient", "{'validateNewSchemas':false}");
+            call("PUT", "/mode/imported", "{'mode':'IMPORT'}");
+
+            assertThat(register("a", schema).isRefused(42201).response().body()).contains("validateNewSchemas");
+            call("POST", "/subjects/imported/versions", body(schema, "'id':7")).has("id", "7");
+            register("lenient", schema).has("id", "7");
+        }
+
+        @Test
         void a_check_of_compatibility_registers_nothing_and_gives_reasons() {
             call("POST", "/compatibility/subjects/a/versions/latest", body(V1)).is("{'is_compatible':true}");
             register("a", V1);
@@ -343,6 +363,12 @@ class SchemaRegistryTest {
             send(request("/subjects").header("Accept", "text/html")).isRefused(406);
             send(request("/config").header("Content-Type", "text/plain").PUT(HttpRequest.BodyPublishers.ofString("{}")))
                     .isRefused(415);
+        }
+
+        @Test
+        void the_root_answers_and_a_path_may_begin_with_two_slashes() {
+            get("/").is("{}");
+            get("//contexts").is("['.']");
         }
 
         @Test

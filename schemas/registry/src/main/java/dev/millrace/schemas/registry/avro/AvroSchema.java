@@ -84,13 +84,9 @@ public final class AvroSchema {
         return new RegistryException(ErrorCode.INVALID_SCHEMA, message, failure);
     }
 
-    /**
-     * Refuses invalid names.
-     *
-     * @param strict whether invalid namespaces and defaults are refused too
-     */
-    public void validate(boolean strict) {
-        Validation.check(namedTypes, strict);
+    /** Refuses invalid names, namespaces and defaults. */
+    public void validate() {
+        Validation.check(namedTypes);
     }
 
     /** Returns the cost of parsing: the steps of reading, and one for each character. */

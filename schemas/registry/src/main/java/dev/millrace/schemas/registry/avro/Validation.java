@@ -19,15 +19,11 @@ final class Validation {
 
     private Validation() {}
 
-    /** @param strict whether namespaces and defaults are checked too */
-    static void check(Collection<Schema> namedTypes, boolean strict) {
+    static void check(Collection<Schema> namedTypes) {
         var validation = new Validation();
         for (Schema type : namedTypes) {
             checkNames(type);
-            if (strict) {
-                checkNamespace(type);
-                validation.checkDefaults(type);
-            }
+            validation.checkDefaults(type);
         }
     }
 
@@ -38,9 +34,6 @@ final class Validation {
         } else if (type.getType() == Schema.Type.RECORD) {
             type.getFields().forEach(field -> checkName("field name", field.name()));
         }
-    }
-
-    private static void checkNamespace(Schema type) {
         if (type.getNamespace() != null) {
             for (String part : type.getNamespace().split("\\.", -1)) {
                 checkName("namespace part", part);
@@ -50,10 +43,8 @@ final class Validation {
 
     private static void checkName(String kind, String name) {
         if (!NameValidator.STRICT_VALIDATOR.validate(name).isOK()) {
-            throw new RegistryException(
-                    ErrorCode.INVALID_SCHEMA,
-                    "The " + kind + " '" + name
-                            + "' is not valid in Avro: use A-Z, a-z, 0-9 and _, and no digit first");
+            throw invalid("The " + kind + " '" + name
+                    + "' is not valid in Avro: use A-Z, a-z, 0-9 and _ with no digit first");
         }
     }
 
@@ -63,12 +54,15 @@ final class Validation {
         }
         for (Schema.Field field : type.getFields()) {
             if (field.hasDefaultValue() && !fits(field.schema(), Accessor.defaultValue(field), 0)) {
-                throw new RegistryException(
-                        ErrorCode.INVALID_SCHEMA,
-                        "The default of field '" + field.name() + "' in " + type.getFullName() + " is no "
-                                + field.schema().getName() + ": correct or remove it");
+                throw invalid("The default of field '" + field.name() + "' in " + type.getFullName() + " is no "
+                        + field.schema().getName() + ": correct it");
             }
         }
+    }
+
+    private static RegistryException invalid(String message) {
+        return new RegistryException(
+                ErrorCode.INVALID_SCHEMA, message + ", or set validateNewSchemas to false in the subject's config");
     }
 
     private boolean fits(Schema type, @Nullable JsonNode value, int depth) {

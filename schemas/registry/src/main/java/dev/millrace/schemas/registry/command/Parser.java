@@ -65,10 +65,13 @@ final class Parser {
     /**
      * Refuses a schema that may be looked up, but not be registered. The stored text is parsed, so that it is known to be readable.
      *
-     * @param strict whether deleted references, invalid namespaces and invalid defaults are refused
+     * @param strict whether deleted references, invalid names and invalid defaults are refused
      */
     void validate(String subject, Definition canonical, boolean strict) {
-        parse(subject, canonical, Visibility.withDeleted(!strict)).validate(strict);
+        AvroSchema schema = parse(subject, canonical, Visibility.withDeleted(!strict));
+        if (strict) {
+            schema.validate();
+        }
     }
 
     AvroSchema parse(SchemaVersion stored) {
@@ -89,6 +92,7 @@ final class Parser {
     static RegistryException tooLarge() {
         return new RegistryException(
                 ErrorCode.SCHEMA_TOO_LARGE,
-                "The schema takes more than " + SCHEMA_BYTES_MAX + " bytes as a JSON string: shorten it, or split it with references");
+                "The schema takes more than " + SCHEMA_BYTES_MAX
+                        + " bytes as a JSON string: shorten it, or split it with references");
     }
 }

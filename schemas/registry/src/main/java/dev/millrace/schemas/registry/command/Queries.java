@@ -39,6 +39,13 @@ public final class Queries {
         return List.copyOf(deleted.keySet());
     }
 
+    /** Lists the names of the contexts, such as "." and ".eu". */
+    public List<String> contexts() {
+        return versions.contexts().stream()
+                .map(context -> context.isEmpty() ? "." : context.replace(":", ""))
+                .toList();
+    }
+
     public List<SchemaVersion> schemas(String subjectPrefix, Visibility visibility, boolean latestOnly) {
         List<SchemaVersion> found = versions.withPrefix(subjectPrefix)
                 .filter(version -> visibility.shows(version.deleted()))

@@ -63,10 +63,12 @@ public final class Settings {
         return inherited ? state.mode(scope) : ownMode(scope, ErrorCode.SUBJECT_WITHOUT_MODE);
     }
 
+    /** Returns the scope's own mode, unless the registry's overrides it. */
     private Mode ownMode(String scope, ErrorCode absent) {
-        return scope.isEmpty()
-                ? state.mode(scope)
-                : state.ownMode(scope).orElseThrow(() -> notSet(absent, scope, "mode"));
+        if (!scope.isEmpty() && state.ownMode(scope).isEmpty()) {
+            throw notSet(absent, scope, "mode");
+        }
+        return state.mode(scope);
     }
 
     /**

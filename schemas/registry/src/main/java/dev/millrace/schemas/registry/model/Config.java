@@ -72,7 +72,7 @@ public record Config(ObjectNode settings) {
         return settings.path(NORMALIZE).asBoolean(false);
     }
 
-    /** Tells whether the namespaces and defaults of a new schema must be valid. */
+    /** Tells whether the names and defaults of a new schema must be valid. */
     public boolean validatesNewSchemas() {
         return settings.path(VALIDATE).asBoolean(true);
     }

@@ -36,8 +36,8 @@ public final class RestHandler implements HttpHandler {
         routes.addAll(new SchemaRoutes(log, commands.queries()).routes());
         routes.addAll(new CompatibilityRoutes(log, commands.registration()).routes());
         routes.addAll(new SettingRoutes(log, commands.settings()).routes());
-        // Confluent's newer clients ask for a topic's associations, and name its subject after the topic if it has
-        // none.
+        routes.add(Route.of("GET /", request -> Json.object())); // Health checks call it.
+        // Confluent's newer clients ask for a topic's associations before they name its subject.
         Function<Request, JsonNode> none = request -> Json.array();
         routes.add(Route.of("GET /associations/subjects/{subject}", none));
         routes.add(Route.of("GET /associations/resources/{id}", none));
@@ -102,7 +102,9 @@ public final class RestHandler implements HttpHandler {
         int first = exchange.isHostIncludedInRequestURI() ? 3 : 1; // A proxy's request begins with http://host/.
         List<String> segments = new ArrayList<>();
         for (int i = first; i < raw.length; i++) {
-            segments.add(decode(raw[i]));
+            if (!raw[i].isEmpty() || !segments.isEmpty()) { // A client's URL may end with a slash.
+                segments.add(decode(raw[i]));
+            }
         }
         return segments;
     }

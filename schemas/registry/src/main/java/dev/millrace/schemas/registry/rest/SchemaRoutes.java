@@ -47,9 +47,8 @@ final class SchemaRoutes {
     }
 
     private JsonNode withId(Request request) {
-        String subject = subject(request);
-        ObjectNode answer = known(request, () -> queries.withId(id(request), subject)
-                .map(version -> answer(subject.isEmpty() ? Json.object() : Answers.key(version), version, request)));
+        ObjectNode answer = known(request, () -> queries.withId(id(request), subject(request))
+                .map(version -> answer(Answers.key(version), version, request)));
         return request.flag("fetchMaxId") ? answer.put("maxId", log.read(queries::maxId)) : answer;
     }
 

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Serves {@code /subjects}. */
+/** Serves {@code /subjects} and {@code /contexts}. */
 final class SubjectRoutes {
 
     private final SchemaLog log;
@@ -31,6 +31,7 @@ final class SubjectRoutes {
 
     List<Route> routes() {
         return List.of(
+                Route.of("GET /contexts", r -> Answers.list(r.page(log.read(queries::contexts)), TextNode::valueOf)),
                 Route.of("GET /subjects", this::subjects),
                 Route.of("POST /subjects/{subject}", this::lookUp),
                 Route.of("DELETE /subjects/{subject}", this::deleteSubject),

@@ -103,6 +103,11 @@ public final class Versions {
                 .filter(version -> Subjects.context(version.subject()).equals(context));
     }
 
+    /** Returns the contexts that have had a schema, the default one first. */
+    public List<String> contexts() {
+        return List.copyOf(contexts);
+    }
+
     public Stream<SchemaVersion> withId(String context, int id) {
         return resolve(byId.get(new ContextId(context, id)));
     }

@@ -49,16 +49,18 @@ class AvroSchemaTest {
     @Test
     void defaults_that_never_end_or_double_at_each_level_are_refused() {
         assertThatThrownBy(
-                        () -> parse(record("R", field("f", "'R','default':{}"))).validate(true))
+                        () -> parse(record("R", field("f", "'R','default':{}"))).validate())
                 .hasMessageContaining("deeper");
         assertThatThrownBy(() ->
-                        parse(doubling("'int','default':0", ",'default':{}")).validate(true))
+                        parse(doubling("'int','default':0", ",'default':{}")).validate())
                 .hasMessageContaining("steps");
     }
 
     @Test
     void a_mismatch_with_exponentially_many_paths_is_listed_ten_times() {
-        assertThat(parse(doubling("'int'", "")).reading(parse(doubling("'long'", ""))).problems())
+        assertThat(parse(doubling("'int'", ""))
+                        .reading(parse(doubling("'long'", "")))
+                        .problems())
                 .hasSize(10)
                 .allMatch(problem -> problem.contains("is written as long and read as int"));
     }

@@ -148,7 +148,9 @@ class CommandsTest {
 
         assertThatThrownBy(() -> register("a", next, large))
                 .hasMessageContainingAll("13 versions", "10000000 steps", "delete the versions up to 1,");
-        assertThat(register("a", "{'type':'array','items':'L','x':1,'y':0}", large).version()).isEqualTo(1);
+        assertThat(register("a", "{'type':'array','items':'L','x':1,'y':0}", large)
+                        .version())
+                .isEqualTo(1);
         setLevel("a", "FULL");
         assertThat(register("a", next, large).version()).isEqualTo(14);
         assertThat(register("a", firstReordered, large).version()).isEqualTo(15);
@@ -167,6 +169,7 @@ class CommandsTest {
         given("{'keytype':'CLEAR_SUBJECT','subject':'cleared','magic':0}", "{'subject':'cleared'}");
         givenVersion("unreadable", "'id':5,'schema':7");
 
+        assertThat(commands.queries().contexts()).containsExactly(".", ".eu");
         assertThat(commands.queries().subjects(":*:", Visibility.ALL)).containsExactly(":.eu:p", "p");
         assertThat(commands.queries().withId(1, "").orElseThrow().definition().text())
                 .isEqualTo("message M {}");
