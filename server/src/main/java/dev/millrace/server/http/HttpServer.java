@@ -33,6 +33,9 @@ public final class HttpServer implements AutoCloseable {
     private static final String HEALTH = "/health";
     private static final int BUFFER_BYTES = 16 << 10;
 
+    /** Undertow hangs up beyond this size, by default 2 MiB. {@link WholeRequest} refuses a body long before. */
+    private static final long DISCARDED_BYTES_MAX = 1L << 30;
+
     private final Undertow undertow;
     private final String host;
 
@@ -92,6 +95,7 @@ public final class HttpServer implements AutoCloseable {
                 .setWorkerThreads(limits.runningMax() + REGISTRY_THREADS + HEALTH_THREADS)
                 .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, HEALTH_THREADS)
                 .setBufferSize(BUFFER_BYTES)
+                .setServerOption(UndertowOptions.MAX_ENTITY_SIZE, DISCARDED_BYTES_MAX)
                 .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.WRITE_TIMEOUT, limits.silenceMs())

@@ -3,9 +3,11 @@ package dev.millrace.server.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.rest.ErrorMapper;
+import io.undertow.io.IoCallback;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
+import java.nio.ByteBuffer;
 
 /** Answers requests that don't reach the JAX-RS resources, with the same form of body as the resources' errors. */
 final class Refusal {
@@ -21,8 +23,15 @@ final class Refusal {
     }
 
     static void send(HttpServerExchange exchange, int status, String message) throws JsonProcessingException {
+        send(exchange, status, message, IoCallback.END_EXCHANGE);
+    }
+
+    static void send(HttpServerExchange exchange, int status, String message, IoCallback sent)
+            throws JsonProcessingException {
+        byte[] body = new ObjectMapper().writeValueAsBytes(new ErrorMapper.Body(status, message));
         exchange.setStatusCode(status);
         exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/json");
-        exchange.getResponseSender().send(new ObjectMapper().writeValueAsString(new ErrorMapper.Body(status, message)));
+        exchange.setResponseContentLength(body.length);
+        exchange.getResponseSender().send(ByteBuffer.wrap(body), sent);
     }
 }

@@ -2,6 +2,9 @@ package dev.millrace.server.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.undertow.conduits.BytesReceivedStreamSourceConduit;
+import io.undertow.io.DefaultIoCallback;
+import io.undertow.io.IoCallback;
+import io.undertow.io.Sender;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.handlers.HttpContinueAcceptingHandler;
@@ -10,6 +13,7 @@ import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Passes on a request when all of it has arrived, so that no thread waits for a slow client. Refuses bodies that are too
@@ -63,11 +67,33 @@ final class WholeRequest implements HttpHandler {
         }
     }
 
+    /** Answers at once, and then discards the body. Many clients read only when they have sent all, and would see a broken pipe. */
     private void refuse(HttpServerExchange exchange) throws JsonProcessingException {
-        exchange.setPersistent(false); // The rest of the body has not arrived.
+        exchange.setPersistent(false); // The client may send the rest of the body or not.
         Refusal.send(
                 exchange,
                 StatusCodes.REQUEST_ENTITY_TOO_LARGE,
-                "The body has more than " + bytesMax + " bytes: send it in several requests");
+                "The body has more than " + bytesMax + " bytes: send a smaller one",
+                after(sender -> sender.close(after(closed -> discardBody(exchange)))));
+    }
+
+    private static void discardBody(HttpServerExchange exchange) {
+        exchange.getRequestReceiver()
+                .receivePartialBytes(
+                        (same, bytes, isLast) -> {
+                            if (isLast) {
+                                exchange.endExchange();
+                            }
+                        },
+                        (same, hungUp) -> exchange.endExchange());
+    }
+
+    private static IoCallback after(Consumer<Sender> next) {
+        return new DefaultIoCallback() {
+            @Override
+            public void onComplete(HttpServerExchange exchange, Sender sender) {
+                next.accept(sender);
+            }
+        };
     }
 }

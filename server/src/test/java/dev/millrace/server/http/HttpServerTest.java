@@ -193,12 +193,31 @@ class HttpServerTest {
                 .endsWith("length 40000");
         assertThat(answer(send(head + "Content-Length: 40001\r\n\r\n")))
                 .startsWith("HTTP/1.1 413 ")
-                .endsWith("{\"error_code\":413,\"message\":\"The body has more than 40000 bytes: send it in several"
-                        + " requests\"}");
+                .endsWith(
+                        "{\"error_code\":413,\"message\":\"The body has more than 40000 bytes: send a smaller one\"}");
         String chunked = head + "Transfer-Encoding: chunked\r\n\r\n";
         assertThat(answer(send(chunked + "9c40\r\n" + "x".repeat(40_000) + "\r\n0\r\n\r\n")))
                 .endsWith("length 40000");
         assertThat(answer(send(chunked + "9c41\r\n" + "x".repeat(40_001) + "\r\n0\r\n\r\n")))
+                .startsWith("HTTP/1.1 413 ");
+    }
+
+    @Test
+    void takes_the_largest_body_of_its_default_limit() throws IOException {
+        String head =
+                "POST /length HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 4194304\r\n\r\n";
+
+        assertThat(answer(send(head + "x".repeat(4 << 20)))).endsWith("length 4194304");
+    }
+
+    @Test
+    void a_client_that_sends_all_of_a_large_body_before_it_reads_gets_the_refusal() throws IOException {
+        String head = "POST /subjects/a/versions HTTP/1.1\r\nHost: localhost\r\n";
+        String body = "x".repeat(0x2000000);
+
+        assertThat(answer(send(head + "Content-Length: " + body.length() + "\r\n\r\n" + body)))
+                .startsWith("HTTP/1.1 413 ");
+        assertThat(answer(send(head + "Transfer-Encoding: chunked\r\n\r\n2000000\r\n" + body + "\r\n0\r\n\r\n")))
                 .startsWith("HTTP/1.1 413 ");
     }
 
