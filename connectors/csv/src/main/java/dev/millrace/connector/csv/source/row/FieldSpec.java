@@ -45,6 +45,11 @@ public record FieldSpec(
         return type.value(schema, bare);
     }
 
+    /** Returns whether each text is its own value. */
+    boolean keepsText() {
+        return isText() && defaultText == null && strip.isEmpty();
+    }
+
     private boolean hasEmptyValue() {
         return isText() || (hasNulls && isBytes());
     }

@@ -286,10 +286,8 @@ final class RowScanner {
                     return i;
                 }
             }
-            while (i < end) {
-                if (!endsPlainRun[b[i] & 0xff]) {
-                    i++;
-                } else if (b[i] == escape) {
+            for (i = runEnd(endsPlainRun, i); i < end; i = runEnd(endsPlainRun, i)) {
+                if (b[i] == escape) {
                     scannedLineEnd = true;
                     i = afterCharacter(i + 1);
                 } else if (isLeadByte[b[i] & 0xff]) {
@@ -317,12 +315,8 @@ final class RowScanner {
     private int afterQuoted(int from) {
         byte[] b = buffer;
         int end = limit;
-        int i = from;
-        while (i < end) {
+        for (int i = runEnd(endsQuotedRun, from); i < end; i = runEnd(endsQuotedRun, i)) {
             byte c = b[i++];
-            if (!endsQuotedRun[c & 0xff]) {
-                continue;
-            }
             if (c == quote) {
                 if (i < end ? b[i] != quote : ended) {
                     return i;
@@ -338,6 +332,15 @@ final class RowScanner {
             }
         }
         return ended ? UNCLOSED : INCOMPLETE;
+    }
+
+    /** Passes over the bytes that are only characters of a cell. A loop with nothing else in it compiles to faster code. */
+    private int runEnd(boolean[] endsRun, int from) {
+        int i = from;
+        while (i < limit && !endsRun[buffer[i] & 0xff]) {
+            i++;
+        }
+        return i;
     }
 
     private boolean cutLongRow(boolean endIsFinal) throws IOException {

@@ -39,6 +39,7 @@ public final class RowShape {
     private final FieldSpec[] specs;
     private final Field[] fields;
     private final FieldSetter[] setters;
+    private final boolean[] keepsText;
     /** For each field the index of its column, or -1. */
     private final int[] columns;
 
@@ -69,6 +70,7 @@ public final class RowShape {
         this.columnCountMin = columnNames.countMin();
         this.specs = specs.toArray(new FieldSpec[0]);
         this.columns = new int[specs.size()];
+        this.keepsText = new boolean[specs.size()];
         this.nullText = nullText;
         Set<String> names = new HashSet<>();
         for (int i = 0; i < columns.length; i++) {
@@ -77,6 +79,7 @@ public final class RowShape {
                 throw new IllegalArgumentException("two columns or fields are named '" + spec.name() + "'");
             }
             columns[i] = spec.hasColumn() ? indexOf(spec, columnNames) : -1;
+            keepsText[i] = spec.keepsText();
             valueStruct.field(spec.name(), spec.type().schema(spec.optional()));
         }
         this.valueSchema = valueStruct.build();
@@ -121,29 +124,31 @@ public final class RowShape {
         String[] row = columns.length == columnCount ? columns : fitted(columns);
         Struct value = new Struct(valueSchema);
         for (int i = 0; i < fields.length; i++) {
-            FieldSpec spec = specs[i];
             String text = this.columns[i] < 0 ? null : row[this.columns[i]];
-            if (text != null && text.equals(nullText)) {
+            if (nullText != null && nullText.equals(text)) {
                 text = null;
             }
-            Object fieldValue;
-            try {
-                fieldValue = spec.value(fields[i].schema(), text);
-                if (fieldValue instanceof Inexact inexact) {
-                    fieldValue = accept(i, inexact, warnings);
-                }
-            } catch (MalformedRowException e) {
-                throw new MalformedRowException(
-                        spec.hasColumn()
-                                ? "column '" + spec.column() + "' " + e.reason()
-                                : "field '" + spec.name() + "' " + e.reason(),
-                        text);
-            }
+            Object fieldValue = text != null && keepsText[i] ? text : converted(i, text, warnings);
             if (fieldValue != null) {
                 setters[i].set(value, fieldValue);
             }
         }
         return value;
+    }
+
+    private @Nullable Object converted(int field, @Nullable String text, ColumnWarnings warnings)
+            throws MalformedRowException {
+        FieldSpec spec = specs[field];
+        try {
+            Object value = spec.value(fields[field].schema(), text);
+            return value instanceof Inexact inexact ? accept(field, inexact, warnings) : value;
+        } catch (MalformedRowException e) {
+            throw new MalformedRowException(
+                    spec.hasColumn()
+                            ? "column '" + spec.column() + "' " + e.reason()
+                            : "field '" + spec.name() + "' " + e.reason(),
+                    text);
+        }
     }
 
     private Object accept(int field, Inexact inexact, ColumnWarnings warnings) throws MalformedRowException {

@@ -1,8 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.CsvDialect;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,8 @@ final class SimpleRows {
 
     private final char separator;
     private final char quote;
-    private final List<@Nullable String> columns = new ArrayList<>();
+    /** Most rows have as many columns as the row before. */
+    private int lastCount = 1;
 
     private SimpleRows(char separator, char quote) {
         this.separator = separator;
@@ -31,21 +31,29 @@ final class SimpleRows {
 
     /** Returns the columns, with null for an empty one without quotes; null for a row with a doubled quote or with text after a closing quote. */
     String @Nullable [] split(String row) {
-        columns.clear();
-        for (int start = 0, end; start <= row.length(); start = end + 1) {
-            if (start < row.length() && row.charAt(start) == quote) {
+        String[] columns = new String[lastCount];
+        int count = 0;
+        int length = row.length();
+        for (int start = 0, end; start <= length; start = end + 1, count++) {
+            if (count == columns.length) {
+                columns = Arrays.copyOf(columns, 2 * count);
+            }
+            if (start < length && row.charAt(start) == quote) {
                 int closing = row.indexOf(quote, start + 1);
                 end = closing + 1;
-                if (closing < 0 || (end < row.length() && row.charAt(end) != separator)) {
+                if (closing < 0 || (end < length && row.charAt(end) != separator)) {
                     return null;
                 }
-                columns.add(row.substring(start + 1, closing));
+                columns[count] = row.substring(start + 1, closing);
             } else {
                 int next = row.indexOf(separator, start);
-                end = next < 0 ? row.length() : next;
-                columns.add(start == end ? null : row.substring(start, end));
+                end = next < 0 ? length : next;
+                if (start < end) {
+                    columns[count] = row.substring(start, end);
+                }
             }
         }
-        return columns.toArray(new String[0]);
+        lastCount = count;
+        return count == columns.length ? columns : Arrays.copyOf(columns, count);
     }
 }
