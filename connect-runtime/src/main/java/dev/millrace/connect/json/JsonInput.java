@@ -218,7 +218,7 @@ final class JsonInput {
         return new String(bytes, start, end - start, ISO_8859_1);
     }
 
-    /** Reads the rest of a string whose first escape or other byte than ASCII is at {@code special}. */
+    /** Reads the rest of a string that is plain ASCII only up to {@code special}. */
     private String decode(int special) {
         int end = special;
         while (end < bytes.length && bytes[end] != '"') {
@@ -250,7 +250,10 @@ final class JsonInput {
             }
             value = (value << 6) | (bytes[position++] & 0x3F);
         }
-        if (length < 2 || length > 4 || (length == 4 && !Character.isSupplementaryCodePoint(value))) {
+        boolean isValid = length == 4
+                ? Character.isSupplementaryCodePoint(value)
+                : (length == 2 || length == 3) && !Character.isSurrogate((char) value);
+        if (!isValid) {
             throw notJson();
         }
         return value;

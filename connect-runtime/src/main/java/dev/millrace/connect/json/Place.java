@@ -6,7 +6,7 @@ import java.util.Deque;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
-/** The field that is being read or written: names it in errors, and limits its depth. Threads may share one that never moves. */
+/** The field that is being read or written: names it in errors, and limits its depth. Thread-safe without {@link #moveTo}. */
 final class Place {
 
     private static final int DEPTH_MAX = StreamReadConstraints.DEFAULT_MAX_DEPTH;

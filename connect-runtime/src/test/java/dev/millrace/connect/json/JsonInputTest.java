@@ -73,7 +73,7 @@ class JsonInputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"80", "e4", "c328", "e282", "f09f98", "f4908080", "f0808080", "f888808080", "ff"})
+    @ValueSource(strings = {"80", "e4", "c328", "e282", "eda080", "f09f98", "f4908080", "f0808080", "f888808080", "ff"})
     void refuses_bytes_that_are_no_character(String hex) {
         assertThat(ours(HexFormat.of().parseHex("22" + hex + "22"))).isEqualTo(REFUSED);
     }
