@@ -13,14 +13,21 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs transformations and converters under the error policy: retries operations that can be retried, and skips failed
- * records if the policy tolerates them. Task's thread only, except {@link #giveUp}.
+ * records if the policy tolerates them. A converter's outage is waited out, unless the policy limits retries. Task's thread only, except {@link #giveUp}.
  */
 public final class ErrorHandler {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorHandler.class);
+
     private static final long RETRY_DELAY_MS_MIN = 300;
+
+    /** Limits how long a task stands still after its converter's service has returned. */
+    private static final long OUTAGE_DELAY_MS_MAX = 5_000;
 
     /** The number of reports under way before the next one waits. */
     private static final int REPORTS_UNDER_WAY_MAX = 1_000;
@@ -80,16 +87,21 @@ public final class ErrorHandler {
         long startedMs = clock.nowMs();
         for (int tries = 1; ; tries++) {
             Failures.throwIfOutOfMemory(last);
-            long delayMs = Math.min(RETRY_DELAY_MS_MIN << Math.min(tries - 1, 20), policy.retryDelayMsMax());
-            boolean inTime =
-                    policy.retryTimeoutMs() < 0 || clock.nowMs() + delayMs <= startedMs + policy.retryTimeoutMs();
-            if (!inTime) {
+            boolean isOutage = Outages.ofConverter(stage, last);
+            long delayMs = delayMs(tries, isOutage);
+            long timeoutMs = isOutage && policy.retryTimeoutMs() == 0 ? -1 : policy.retryTimeoutMs();
+            if (timeoutMs >= 0 && clock.nowMs() + delayMs > startedMs + timeoutMs) {
                 throw giveUpOrFail(stage, executing, last);
+            }
+            if (isOutage) {
+                LOG.warn("Conversion will be tried again: task={} error={}", task, last.getMessage());
+                counters.waitAfter(String.valueOf(last.getMessage()));
+            } else {
+                counters.retry();
             }
             if (!clock.pause(delayMs)) {
                 throw new TaskStoppingException(last);
             }
-            counters.retry();
             try {
                 return step.apply(input);
             } catch (RetriableException e) {
@@ -100,10 +112,17 @@ public final class ErrorHandler {
         }
     }
 
-    /** Gives up the current record. */
+    private long delayMs(int tries, boolean isOutage) {
+        long delayMs = Math.min(RETRY_DELAY_MS_MIN << Math.min(tries - 1, 20), policy.retryDelayMsMax());
+        return isOutage ? Math.min(delayMs, OUTAGE_DELAY_MS_MAX) : delayMs;
+    }
+
+    /** Gives up the current record, or fails the task if the record is not at fault. */
     RecordSkippedException giveUpOrFail(Stage stage, Class<?> executing, Exception error) {
         Failures.throwIfOutOfMemory(error);
-        Failures.throwIfRegistryFailed(error);
+        if (Outages.blockConverter(stage, error)) {
+            throw new ConnectException(error.getMessage(), error);
+        }
         FailedRecord failed = new FailedRecord(task, stage, executing, error, consumed, source);
         giveUp(failed);
         return new RecordSkippedException(failed);

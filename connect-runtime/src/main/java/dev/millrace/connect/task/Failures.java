@@ -4,7 +4,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,10 +29,6 @@ public final class Failures {
     private static final Pattern PRODUCER_LIMIT =
             Pattern.compile("larger than (\\d+), which is the value of the (\\S+) configuration");
 
-    /** By simple name, since the converter is a plugin with its own copy of the classes. */
-    private static final Set<String> REGISTRY_FAILURES =
-            Set.of("RegistryUnavailableException", "RegistryRefusedException");
-
     private Failures() {}
 
     static Stream<Throwable> causes(Throwable error) {
@@ -50,16 +45,6 @@ public final class Failures {
         if (outOfMemory(error).isPresent()) {
             throw new ConnectException(reason(error), error);
         }
-    }
-
-    /** Fails the task when a schema registry is away or refuses. The record is not at fault, so no policy may skip it. */
-    static void throwIfRegistryFailed(Exception error) {
-        causes(error)
-                .filter(cause -> REGISTRY_FAILURES.contains(cause.getClass().getSimpleName()))
-                .findFirst()
-                .ifPresent(cause -> {
-                    throw new ConnectException(cause.getMessage(), error);
-                });
     }
 
     /** Returns the message of an error, and that of its first cause if that adds something. */

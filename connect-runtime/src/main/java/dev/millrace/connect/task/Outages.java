@@ -2,8 +2,12 @@ package dev.millrace.connect.task;
 
 import java.sql.SQLException;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 
-/** Recognizes errors that come from an unavailable target instead of from a record. */
+/** Recognizes errors that come from an unavailable service instead of from a record. */
 final class Outages {
 
     /** By simple name, since plugins bring their own client libraries. Superclasses count too. */
@@ -19,6 +23,25 @@ final class Outages {
 
     static boolean explain(Throwable error) {
         return Failures.causes(error).anyMatch(Outages::isOutage);
+    }
+
+    /** Returns whether a converter can't reach a service that it needs, such as a schema registry. */
+    static boolean ofConverter(Stage stage, Exception error) {
+        return isConverter(stage)
+                && error instanceof RetriableException
+                && error.getCause() instanceof NetworkException;
+    }
+
+    /** Returns whether a converter would fail for any record: in an outage, or because its service refuses its settings. */
+    static boolean blockConverter(Stage stage, Exception error) {
+        return ofConverter(stage, error)
+                || (isConverter(stage)
+                        && error.getClass() == ConnectException.class
+                        && error.getCause() instanceof ConfigException);
+    }
+
+    private static boolean isConverter(Stage stage) {
+        return stage == Stage.KEY_CONVERTER || stage == Stage.VALUE_CONVERTER;
     }
 
     private static boolean isOutage(Throwable error) {

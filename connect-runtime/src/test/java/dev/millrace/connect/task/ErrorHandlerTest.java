@@ -13,11 +13,18 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.junit.jupiter.api.Test;
 
 class ErrorHandlerTest {
+
+    private static final RetriableException OUTAGE =
+            new RetriableException("the registry is unavailable", new NetworkException());
 
     private final VirtualClock clock = new VirtualClock();
     private final TaskCounters counters = new TaskCounters();
@@ -48,6 +55,10 @@ class ErrorHandlerTest {
         return handler.run(Stage.TRANSFORMATION, String.class, step, "x");
     }
 
+    private String convert(ErrorHandler handler) throws RecordSkippedException {
+        return handler.run(Stage.VALUE_CONVERTER, String.class, step, "x");
+    }
+
     @Test
     void lets_what_works_through() throws RecordSkippedException {
         assertThat(run(handler(Map.of()))).isEqualTo("X");
@@ -65,29 +76,55 @@ class ErrorHandlerTest {
     }
 
     @Test
-    void retries_but_never_skips_a_record_for_a_schema_registry_that_is_away() {
-        class RegistryUnavailableException extends RuntimeException {
-            RegistryUnavailableException() {
-                super("the registry is unavailable");
-            }
-        }
-        failures.addAll(Collections.nCopies(100, new RetriableException(new RegistryUnavailableException())));
+    void waits_out_the_outage_of_a_converter_and_shows_why() throws RecordSkippedException {
+        failures.addAll(Collections.nCopies(100, OUTAGE));
 
-        assertThatThrownBy(() -> run(handler(Map.of("errors.tolerance", "all", "errors.retry.timeout", "1000"))))
-                .isInstanceOf(ConnectException.class)
+        assertThat(convert(handler(Map.of("errors.tolerance", "all")))).isEqualTo("X");
+        assertThat(clock.pauses).hasSize(100).startsWith(300L, 600L).endsWith(5_000L);
+        assertThat(counters.lastError()).isEqualTo("the registry is unavailable");
+        assertThat(counters.failed()).isZero();
+    }
+
+    @Test
+    void stops_during_the_outage_of_a_converter() {
+        failures.add(OUTAGE);
+        clock.stopping = true;
+
+        assertThatThrownBy(() -> convert(handler(Map.of()))).isInstanceOf(TaskStoppingException.class);
+    }
+
+    @Test
+    void fails_and_skips_no_record_when_the_outage_of_a_converter_outlasts_a_limit() {
+        failures.addAll(Collections.nCopies(100, OUTAGE));
+
+        assertThatThrownBy(() -> convert(handler(Map.of("errors.tolerance", "all", "errors.retry.timeout", "1000"))))
+                .isExactlyInstanceOf(ConnectException.class)
                 .hasMessage("the registry is unavailable");
-        assertThat(failures).hasSizeLessThan(99);
+        assertThat(clock.pauses).containsExactly(300L, 600L);
         assertThat(reported).isEmpty();
     }
 
     @Test
-    void never_skips_a_record_for_a_schema_that_the_registry_refuses() {
-        class RegistryRefusedException extends RuntimeException {}
-        failures.add(new ConnectException(new RegistryRefusedException()));
+    void never_skips_a_record_for_a_converter_whose_settings_are_refused() {
+        failures.add(new ConnectException("the login is wrong", new ConfigException("refused")));
 
-        assertThatThrownBy(() -> run(handler(Map.of("errors.tolerance", "all"))))
-                .isInstanceOf(ConnectException.class);
+        assertThatThrownBy(() -> convert(handler(Map.of("errors.tolerance", "all"))))
+                .hasMessage("the login is wrong");
         assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void follows_the_policy_for_other_failures_of_converters_and_for_transforms() {
+        ErrorHandler handler = handler(Map.of("errors.tolerance", "all"));
+        failures.addAll(List.of(
+                OUTAGE,
+                new RetriableException("busy", new TimeoutException()),
+                new DataException("odd", new ConfigException("odd"))));
+
+        assertThatThrownBy(() -> run(handler)).isInstanceOf(RecordSkippedException.class);
+        assertThatThrownBy(() -> convert(handler)).isInstanceOf(RecordSkippedException.class);
+        assertThatThrownBy(() -> convert(handler)).isInstanceOf(RecordSkippedException.class);
+        assertThat(clock.pauses).isEmpty();
     }
 
     @Test

@@ -8,7 +8,6 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.schemas.client.RegistryUnavailableException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +15,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -137,7 +137,7 @@ class AvroConverterTest {
 
         assertThatThrownBy(() -> topic.write(STRING_SCHEMA, "a"))
                 .isInstanceOf(RetriableException.class)
-                .hasCauseInstanceOf(RegistryUnavailableException.class);
+                .hasCauseInstanceOf(NetworkException.class);
         assertThatThrownBy(() -> topic.read(record)).isInstanceOf(RetriableException.class);
 
         topic.registry.isAway = false;

@@ -9,6 +9,7 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -82,6 +83,7 @@ class EvolutionTest {
 
         assertThatThrownBy(() -> chosen.write(row))
                 .isExactlyInstanceOf(ConnectException.class)
+                .hasCauseInstanceOf(ConfigException.class)
                 .hasMessage("Topic orders: the registry lacks schema 1: correct use.schema.id");
 
         chosen.register(order("{'name':'n','type':'int'}"));
