@@ -1,7 +1,10 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.SerdeUse;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes records to a topic. */
 final class SinkProcessor extends Processor {
@@ -22,20 +25,27 @@ final class SinkProcessor extends Processor {
 
     @Override
     void process(Object key, Object value, long timestampMs) {
+        // A serializer may have to replace a header that describes the bytes which were read.
+        Headers read = context.headers();
+        Headers headers = read == null ? null : new RecordHeaders(read);
         byte[] keyBytes;
         try {
-            keyBytes = keySerializer.serialize(topic, key);
+            keyBytes = serialize(keySerializer, headers, key);
         } catch (RuntimeException e) {
             context.serializationFailed(serdes.key(), key, e);
             return;
         }
         byte[] valueBytes;
         try {
-            valueBytes = valueSerializer.serialize(topic, value);
+            valueBytes = serialize(valueSerializer, headers, value);
         } catch (RuntimeException e) {
             context.serializationFailed(serdes.value(), value, e);
             return;
         }
-        context.write(topic, keyBytes, valueBytes, timestampMs);
+        context.write(topic, keyBytes, valueBytes, timestampMs, headers);
+    }
+
+    private byte[] serialize(Serializer<Object> serializer, @Nullable Headers headers, Object data) {
+        return headers == null ? serializer.serialize(topic, data) : serializer.serialize(topic, headers, data);
     }
 }

@@ -58,14 +58,15 @@ final class TaskContext {
     }
 
     /** Sends a record of a sink. Only these may be left out: a refused change of a store or dead letter fails the task. */
-    void write(String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs) {
+    void write(
+            String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers headers) {
         if (policy.production() == FailureResponse.FAIL) {
-            collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers());
+            collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers);
             return;
         }
         ConsumerRecord<byte[], byte[]> origin = record;
         collector.send(
-                new ProducerRecord<>(topic, null, timestampMs, key, value, headers()),
+                new ProducerRecord<>(topic, null, timestampMs, key, value, headers),
                 refusal -> onRefusal(origin, topic, refusal));
     }
 
