@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs transformations and converters under the error policy: retries operations that can be retried, and skips failed
- * records if the policy tolerates them. A converter's outage is waited out, unless the policy limits retries. Task's thread only, except {@link #giveUp}.
+ * records if the policy tolerates them. A converter's outage is waited out, unless the policy limits retries.
+ * Task's thread only, except {@link #giveUp}.
  */
 public final class ErrorHandler {
 
