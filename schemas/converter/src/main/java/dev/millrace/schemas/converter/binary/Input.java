@@ -21,6 +21,9 @@ public final class Input {
     /** Nulls and empty records take no bytes, so the size of a record does not bound their number. */
     private static final int EMPTY_ITEMS_MAX = 100_000;
 
+    /** More than any database holds. Counting the digits of a megabyte takes seconds. */
+    private static final int DECIMAL_BYTES_MAX = 65_536;
+
     private final byte[] bytes;
     private int position;
     private long items;
@@ -122,6 +125,9 @@ public final class Input {
         if (length == 0) {
             throw damaged("a decimal has no digits");
         }
+        if (length > DECIMAL_BYTES_MAX) {
+            throw new ValueException("is a decimal of more than " + DECIMAL_BYTES_MAX + " bytes");
+        }
         int start = take(length);
         if (length > Long.BYTES) {
             return new BigDecimal(new BigInteger(bytes, start, length), scale);
@@ -156,15 +162,16 @@ public final class Input {
         return (int) count;
     }
 
-    /** Enters a level of a recursive value. */
-    public void descend() throws ValueException {
-        if (++depth > DEPTH_MAX) {
+    /** Enters levels of a recursive value. */
+    public void descend(int levels) throws ValueException {
+        depth += levels;
+        if (depth > DEPTH_MAX) {
             throw tooDeep();
         }
     }
 
-    public void ascend() {
-        depth--;
+    public void ascend(int levels) {
+        depth -= levels;
     }
 
     public void requireEnd() throws ValueException {

@@ -39,10 +39,13 @@ final class Readers {
     private static final Decoding NULL =
             new Decoding(org.apache.kafka.connect.data.Schema.OPTIONAL_STRING_SCHEMA, (in, schema) -> null);
 
+    /** A record whose fields are being compiled. It gets its decoding when it is complete. */
+    private record Enclosing(int depth, AtomicReference<Decoding> decoding) {}
+
     private final MappingOptions options;
 
-    /** The records around the current type, by their names. Each gets its decoding when it is complete. */
-    private final Map<String, AtomicReference<Decoding>> enclosing = new HashMap<>();
+    /** The records around the current type, by their names. */
+    private final Map<String, Enclosing> enclosing = new HashMap<>();
 
     private int types;
     private int depth;
@@ -58,10 +61,9 @@ final class Readers {
         if (type.isUnion()) {
             return union(type.getTypes(), type.getTypes(), options.flattensUnions());
         }
-        AtomicReference<Decoding> outer =
-                type.getType() == Schema.Type.RECORD ? enclosing.get(type.getFullName()) : null;
+        Enclosing outer = type.getType() == Schema.Type.RECORD ? enclosing.get(type.getFullName()) : null;
         if (outer != null) {
-            return recursion(outer);
+            return recursion(outer.decoding(), depth - outer.depth() + 1);
         }
         if (++depth > Input.DEPTH_MAX) {
             throw Input.tooDeep();
@@ -84,7 +86,7 @@ final class Readers {
 
     private Decoding record(Schema type) throws ValueException {
         AtomicReference<Decoding> self = new AtomicReference<>();
-        enclosing.put(type.getFullName(), self);
+        enclosing.put(type.getFullName(), new Enclosing(depth, self));
         Map<String, Decoding> fields = new LinkedHashMap<>();
         Map<String, String> docs = new LinkedHashMap<>();
         if (type.getDoc() != null) {
@@ -129,15 +131,15 @@ final class Readers {
     }
 
     /** A record within itself becomes JSON, since sinks and transforms would follow a cyclic schema without end. */
-    private static Decoding recursion(AtomicReference<Decoding> record) {
+    private static Decoding recursion(AtomicReference<Decoding> record, int levels) {
         return new Decoding(LogicalType.JSON.builder().build(), (in, schema) -> {
             Decoding decoding = record.get();
             if (decoding == null) {
                 throw new ValueException("has a default that holds its own record");
             }
-            in.descend();
+            in.descend(levels);
             Object value = decoding.read(in);
-            in.ascend();
+            in.ascend(levels);
             return JSON.text(decoding.schema(), value);
         });
     }

@@ -84,7 +84,7 @@ public final class Anything {
     }
 
     public @Nullable Object read(Input in) throws ValueException {
-        in.descend();
+        in.descend(1);
         Object value = null;
         for (Kind kind : kinds) {
             if (in.readIndex(2) == 1) {
@@ -94,7 +94,7 @@ public final class Anything {
                 value = read(kind, in);
             }
         }
-        in.ascend();
+        in.ascend(1);
         return value;
     }
 

@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -64,13 +63,13 @@ public final class AvroTypes {
     /** Returns the default of a field in the binary encoding. */
     public static byte[] encodedDefault(Schema.Field field) throws ValueException {
         try {
+            // Avro's fast reader would create the class that a property java-class names.
+            GenericData model = new GenericData().setFastReaderEnabled(false);
             var bytes = new ByteArrayOutputStream();
             new GenericDatumWriter<>(field.schema())
-                    .write(
-                            GenericData.get().getDefaultValue(field),
-                            EncoderFactory.get().directBinaryEncoder(bytes, null));
+                    .write(model.getDefaultValue(field), EncoderFactory.get().directBinaryEncoder(bytes, null));
             return bytes.toByteArray();
-        } catch (IOException | AvroRuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             throw new ValueException("has a default that does not fit its type");
         }
     }

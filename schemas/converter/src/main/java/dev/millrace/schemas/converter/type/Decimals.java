@@ -69,7 +69,7 @@ public final class Decimals {
         return Props.DECIMAL.equals(avro.getProp(Props.LOGICAL_TYPE));
     }
 
-    static SchemaBuilder builder(org.apache.avro.Schema avro) {
+    static SchemaBuilder builder(org.apache.avro.Schema avro) throws ValueException {
         SchemaBuilder schema = Decimal.builder(number(avro, Props.SCALE, 0));
         int precision = number(avro, Props.PRECISION, DEFAULT_PRECISION);
         return precision == DEFAULT_PRECISION || precision == WIDE_PRECISION
@@ -135,7 +135,13 @@ public final class Decimals {
         return bytes;
     }
 
-    private static int number(org.apache.avro.Schema avro, String property, int fallback) {
-        return avro.getObjectProp(property) instanceof Integer number ? number : fallback;
+    /** Some writers put the number in quotes. */
+    private static int number(org.apache.avro.Schema avro, String property, int fallback) throws ValueException {
+        Object given = avro.getObjectProp(property);
+        try {
+            return given == null ? fallback : Numbers.toInt32(given);
+        } catch (ValueException e) {
+            throw new ValueException("is a decimal without a whole number in its schema's property " + property);
+        }
     }
 }

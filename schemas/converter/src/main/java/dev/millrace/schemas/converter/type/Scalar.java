@@ -66,7 +66,7 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
         return StandardType.of(avro) == StandardType.DURATION ? duration(schema) : uuid(schema);
     }
 
-    private static Schema derived(org.apache.avro.Schema avro) {
+    private static Schema derived(org.apache.avro.Schema avro) throws ValueException {
         StandardType standard = StandardType.of(avro);
         if (standard != null) {
             return standard.schema();
