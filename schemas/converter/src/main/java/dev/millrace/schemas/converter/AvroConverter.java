@@ -34,7 +34,7 @@ public final class AvroConverter implements Converter, Versioned {
     private final Function<RegistryConfig, Registry> registries;
     private final LongSupplier clockMs;
 
-    private String part;
+    private TopicSchemas schemas;
     private TopicWriters writers;
     private WireReader<SchemaAndValue> readers;
 
@@ -60,8 +60,7 @@ public final class AvroConverter implements Converter, Versioned {
     @Override
     public void configure(Map<String, ?> settings, boolean isKey) {
         AvroConverterConfig config = new AvroConverterConfig(settings);
-        TopicSchemas schemas = new TopicSchemas(config, registries.apply(config), isKey);
-        part = schemas.part();
+        schemas = new TopicSchemas(config, registries.apply(config), isKey);
         writers = new TopicWriters(
                 new Registration(schemas, clockMs), config.mapping(), config.getBoolean(RegistryConfig.AUTO_REGISTER));
         readers = new WireReader<>(schemas, new PayloadReaders(schemas, config.mapping())::of);
@@ -79,10 +78,12 @@ public final class AvroConverter implements Converter, Versioned {
             return null;
         }
         try {
-            return writers.write(topic, schema, value);
+            byte[] record = writers.write(topic, schema, value);
+            schemas.removeTag(headers);
+            return record;
         } catch (ValueException e) {
             throw new DataException(
-                    "Topic " + topic + ": the " + part + " can't be written as Avro: " + e.getMessage());
+                    "Topic " + topic + ": the " + schemas.part() + " can't be written as Avro: " + e.getMessage());
         } catch (RegistryRefusedException | RegistryUnavailableException e) {
             throw registryFailure(e);
         }
@@ -107,7 +108,7 @@ public final class AvroConverter implements Converter, Versioned {
         }
     }
 
-    /** Millrace's worker knows the causes by their names, and skips no record for them. */
+    /** Millrace's worker skips no record for these two, which it knows by Kafka's superclasses of their causes. */
     private static ConnectException registryFailure(KafkaException cause) {
         return cause instanceof RegistryUnavailableException
                 ? new RetriableException(cause.getMessage(), cause)

@@ -29,9 +29,7 @@ final class PayloadReaders {
             RecordReader own = RecordReader.of(written, options);
             return wanted.equals(written) ? direct(topic, own) : resolving(topic, own, wanted);
         } catch (ValueException e) {
-            return (record, offset) -> {
-                throw unreadable(topic, e);
-            };
+            throw unreadable(topic, e);
         }
     }
 

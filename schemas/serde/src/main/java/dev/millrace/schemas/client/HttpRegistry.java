@@ -52,12 +52,15 @@ final class HttpRegistry implements Registry {
 
     @Override
     public @Nullable StoredSchema byId(int id) {
-        return stored(transport.send("/schemas/ids/" + id, null), "schema " + id);
+        // Damaged bytes may give a negative id, which a registry may take for a wrong request.
+        return id < 0 ? null : stored(transport.send("/schemas/ids/" + id, null), "schema " + id);
     }
 
     @Override
     public @Nullable StoredSchema byGuid(UUID guid) {
-        return stored(transport.send("/schemas/guids/" + guid, null), "schema " + guid);
+        // Any bytes that begin with 1 look like a GUID, and older registries lack the route.
+        Answer answer = transport.send("/schemas/guids/" + guid, null);
+        return answer.status() == 404 ? null : stored(answer, "schema " + guid);
     }
 
     /** Returns the status of an answer and the registry's message, in one line. */

@@ -24,7 +24,7 @@ final class SchemaLinker {
     static Schema link(Registry registry, StoredSchema stored, String name) {
         try {
             return new SchemaLinker(registry).parse(stored, name);
-        } catch (AvroRuntimeException e) {
+        } catch (AvroRuntimeException | IllegalArgumentException e) {
             throw new RegistryRefusedException(
                     name + " is not valid Avro ("
                             + String.valueOf(e.getMessage()).replaceAll("\\s+", " ") + "): correct it in the registry",

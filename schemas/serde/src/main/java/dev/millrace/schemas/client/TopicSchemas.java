@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,17 @@ public final class TopicSchemas {
     /** Returns "key" or "value". */
     public String part() {
         return isKey ? "key" : "value";
+    }
+
+    /** Removes a header that names a schema. It came with a record that was read, and readers would prefer it to the prefix. */
+    public void removeTag(@Nullable Headers headers) {
+        if (headers != null && headers.lastHeader(header()) != null) {
+            headers.remove(header());
+        }
+    }
+
+    String header() {
+        return isKey ? WireFormat.KEY_HEADER : WireFormat.VALUE_HEADER;
     }
 
     private Writing choose(String topic, Schema own) {

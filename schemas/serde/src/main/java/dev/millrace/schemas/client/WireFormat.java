@@ -13,6 +13,9 @@ public final class WireFormat {
     /** The length of the tag that {@link #writePrefix} writes. */
     public static final int PREFIX_BYTES = 5;
 
+    static final String KEY_HEADER = "__key_schema_id";
+    static final String VALUE_HEADER = "__value_schema_id";
+
     private static final int GUID_TAG_BYTES = 17;
 
     private WireFormat() {}
@@ -24,11 +27,6 @@ public final class WireFormat {
         record[2] = (byte) (id >>> 16);
         record[3] = (byte) (id >>> 8);
         record[4] = (byte) id;
-    }
-
-    /** Returns the name of the header with the tag of the "key" or the "value". */
-    static String header(String part) {
-        return "__" + part + "_schema_id";
     }
 
     /** Returns the length of the tag at the start of the bytes, or 0 if there is none. */

@@ -5,6 +5,7 @@ import java.util.function.BiFunction;
 import org.apache.avro.Schema;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +42,19 @@ public final class WireReader<T> {
     /** @param compile returns the reader for a topic and the schema that its records were written with */
     public WireReader(TopicSchemas schemas, BiFunction<String, Schema, PayloadReader<T>> compile) {
         part = schemas.part();
-        header = WireFormat.header(part);
-        readers = new TopicCache<>((topic, name) -> compile.apply(topic, schemas.writtenSchema(topic, name)));
+        header = schemas.header();
+        var fetches = new SchemaFetches(schemas::writtenSchema, Time.SYSTEM::hiResClockMs);
+        readers = new TopicCache<>((topic, name) -> {
+            Schema written = fetches.fetch(topic, name);
+            try {
+                return compile.apply(topic, written);
+            } catch (BadRecordException e) {
+                // No record of this schema can be read, so none needs to ask the registry again.
+                return (record, offset) -> {
+                    throw e;
+                };
+            }
+        });
     }
 
     public @Nullable T read(String topic, @Nullable Headers headers, byte[] record) {

@@ -2,6 +2,7 @@ package dev.millrace.schemas.serde;
 
 import java.util.Map;
 import org.apache.avro.generic.GenericContainer;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,14 @@ public final class AvroSerializer<T> implements Serializer<T> {
 
     @Override
     public byte @Nullable [] serialize(String topic, @Nullable T value) {
+        return serialize(topic, null, value);
+    }
+
+    @Override
+    public byte @Nullable [] serialize(String topic, @Nullable Headers headers, @Nullable T value) {
         if (writer == null) {
             throw AvroSerde.notConfigured();
         }
-        return value == null ? null : writer.write(topic, value);
+        return value == null ? null : writer.write(topic, headers, value);
     }
 }

@@ -84,10 +84,12 @@ final class RecordReader {
     private DatumReader<Object> datumReader(String topic, Schema written) {
         Class<?> type = readerClass != null ? readerClass : generatedClass(topic, written);
         if (type == null) {
-            return new GenericDatumReader<>(
-                    written, schemas.readerSchema(topic, written), config.withLogicalTypes(genericModel()));
+            Schema wanted = schemas.readerSchema(topic, written);
+            Units.requireSame(topic, written, wanted);
+            return new GenericDatumReader<>(written, wanted, config.withLogicalTypes(genericModel()));
         }
         var model = new GeneratedClasses(type);
+        Units.requireSame(topic, written, model.getSchema(type));
         return new SpecificDatumReader<>(written, model.getSchema(type), model);
     }
 

@@ -19,6 +19,7 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificRecord;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,7 +66,7 @@ final class RecordWriter {
         generated = new TopicCache<>((topic, type) -> plans(SpecificData.getForClass(type)));
     }
 
-    byte[] write(String topic, Object value) {
+    byte[] write(String topic, @Nullable Headers headers, Object value) {
         TopicCache<Schema, Plan> plans =
                 value instanceof SpecificRecord ? generated.get(topic, value.getClass()) : generic;
         Plan plan = plans.get(topic, schemaOf(topic, value));
@@ -77,6 +78,7 @@ final class RecordWriter {
                     ? encode(target.schema(), plan.writer(), datum)
                     : encode(target.schema(), resolution.writer(), resolve(plan.writer(), resolution, datum));
             WireFormat.writePrefix(record, target.id());
+            schemas.removeTag(headers);
             return record;
         } catch (ExactWriter.Mismatch e) {
             throw new BadRecordException(topic, e.getMessage() + ": correct the record, or its schema");
@@ -93,6 +95,7 @@ final class RecordWriter {
         return new TopicCache<>((topic, schema) -> {
             Schema own = removesJavaProperties ? withoutJavaProperties(schema) : schema;
             TopicSchemas.Writing target = schemas.forWriting(topic, own);
+            Units.requireSame(topic, own, target.schema());
             Resolution resolution = target.schema().equals(own) ? null : resolution(own, target.schema());
             return new Plan(target, new ExactWriter(schema, model), resolution);
         });

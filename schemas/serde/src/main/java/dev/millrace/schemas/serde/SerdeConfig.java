@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of the serializer and the deserializer, with Confluent's names and defaults. */
+/** The settings of the serializer and the deserializer, with Confluent's names. */
 final class SerdeConfig extends RegistryConfig {
 
     static final String SPECIFIC_READER = "specific.avro.reader";
@@ -59,7 +59,7 @@ final class SerdeConfig extends RegistryConfig {
             .define(
                     FAIL_ON_TRAILING_DATA,
                     ConfigDef.Type.BOOLEAN,
-                    false,
+                    true,
                     LOW,
                     "Whether bytes after the datum make a record bad.");
 

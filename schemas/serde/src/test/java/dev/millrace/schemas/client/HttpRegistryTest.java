@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the client against a server with scripted answers. */
 class HttpRegistryTest {
@@ -151,6 +153,16 @@ class HttpRegistryTest {
                 .hasMessageContaining(text)
                 .extracting(error -> error.getClass().getSimpleName())
                 .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"00ffffffff02", "010203040506070809101112131415161718"})
+    void calls_other_bytes_a_bad_record_although_the_registry_has_no_route_for_their_tag(String bytes) {
+        answers.add(new Answer(404, "{\"error_code\":404,\"message\":\"m\"}"));
+        TopicSchemas schemas = client("http://" + address, Map.of());
+
+        assertThatThrownBy(() -> Reading.of(schemas, "t", null, HexFormat.of().parseHex(bytes)))
+                .isInstanceOf(BadRecordException.class);
     }
 
     @Test

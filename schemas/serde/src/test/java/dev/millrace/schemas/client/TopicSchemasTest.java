@@ -165,6 +165,16 @@ class TopicSchemasTest {
     }
 
     @Test
+    void names_a_stored_schema_that_avro_cannot_parse() {
+        int id = registry.register("orders-value", """
+                {"type":"record","name":"R","fields":[{"name":"a","type":"double","default":"none"}]}""", false);
+
+        assertThatThrownBy(() -> Reading.of(values(Map.of()), "orders", null, tag(id)))
+                .isInstanceOf(RegistryRefusedException.class)
+                .hasMessageStartingWith("Topic orders: schema 1 is not valid Avro");
+    }
+
+    @Test
     void allocates_nothing_for_a_known_schema() {
         TopicSchemas schemas = values(Map.of());
         byte[] record = tag(schemas.forWriting("orders", ORDER).id());

@@ -217,12 +217,52 @@ class AvroSerdeTest {
     }
 
     @Test
-    void refuses_trailing_bytes_on_request() {
+    void ignores_trailing_bytes_only_on_request() {
         byte[] record = Arrays.copyOf(write(serde, 1), 9);
 
-        assertThat(read(serde, record)).isEqualTo(1);
-        assertThatThrownBy(() -> read(AvroSerde.forValues(settings("avro.fail.on.trailing.data", true)), record))
-                .hasMessageContaining("bytes follow the datum");
+        assertThatThrownBy(() -> read(serde, record)).hasMessageContaining("bytes follow the datum");
+        assertThat(read(AvroSerde.forValues(settings("avro.fail.on.trailing.data", false)), record))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void removes_the_header_of_an_earlier_record_that_names_another_schema() {
+        write(serde, 1L);
+        var headers = new RecordHeaders().add("__value_schema_id", HEX.parseHex(FIRST_ID));
+
+        byte[] record = serde.serializer().serialize("t", headers, "text");
+
+        assertThat(serde.deserializer().deserialize("t", headers, record)).isEqualTo("text");
+    }
+
+    @Test
+    void resolves_no_number_to_another_scale() {
+        String field = "{'name':'a','type':['null',{'type':'bytes','logicalType':'decimal','precision':9,'scale':%d}]}";
+        GenericRecord cents = record(field.formatted(2), ByteBuffer.wrap(new byte[] {100}));
+        byte[] earlier = write(serde, cents);
+        registry.register("t-value", schema(field.formatted(3)).toString(), false);
+        Serde<Object> latest =
+                AvroSerde.forValues(settings("auto.register.schemas", false, "use.latest.version", true));
+        String reason = "field a is a decimal of scale 2, and would be taken for a decimal of scale 3";
+
+        assertThatThrownBy(() -> write(latest, cents))
+                .isInstanceOf(BadRecordException.class)
+                .hasMessageContaining(reason);
+        assertThatThrownBy(() -> read(latest, earlier))
+                .isInstanceOf(BadRecordException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void reads_no_time_into_a_generated_class_with_another_unit() {
+        byte[] record = write(serde, record("""
+                {'name':'customer','type':'string'},
+                {'name':'paid','type':{'type':'long','logicalType':'timestamp-millis'}}""", "ann", 1L));
+
+        assertThatThrownBy(() -> AvroSerde.forValues(Order.class, settings())
+                        .deserializer()
+                        .deserialize("t", record))
+                .hasMessageContaining("field paid is a timestamp-millis, and would be taken for a timestamp-micros");
     }
 
     @Test
