@@ -203,7 +203,7 @@ public final class Plugin {
         try (ContextClassLoader ignored = ContextClassLoader.use(loader)) {
             Object instance =
                     Class.forName(className, true, loader).getConstructor().newInstance();
-            return as.cast(as.isInterface() && isIsolated() ? PluginProxy.of(instance) : instance);
+            return as.cast(as.isInterface() && isIsolated() ? PluginProxy.of(instance, as) : instance);
         } catch (InvocationTargetException e) {
             throw new ConnectException("Plugin " + className + " fails when it is made: " + e.getCause(), e.getCause());
         } catch (NoSuchMethodException e) {

@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.storage.Converter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,11 @@ public final class PluginProxy implements InvocationHandler {
         this.plugin = plugin;
     }
 
-    /** Returns a proxy with the plugin's interfaces that the worker knows. */
-    static Object of(Object plugin) {
+    /** Returns a proxy with the plugin's interfaces that the worker knows; for use as a converter, with that one only. */
+    static Object of(Object plugin, Class<?> as) {
+        if (as == Converter.class) {
+            return new IsolatedConverter((Converter) plugin, plugin.getClass().getClassLoader());
+        }
         Class<?>[] shared = supertypes(plugin.getClass())
                 .filter(type -> type.isInterface() && Modifier.isPublic(type.getModifiers()))
                 .filter(type -> !(type.getClassLoader() instanceof ExitGuardClassLoader))
@@ -39,6 +43,9 @@ public final class PluginProxy implements InvocationHandler {
 
     /** Returns the class of a plugin's instance, also behind a proxy. */
     public static Class<?> classOf(Object instance) {
+        if (instance instanceof IsolatedConverter converter) {
+            return converter.plugin().getClass();
+        }
         return Proxy.isProxyClass(instance.getClass())
                         && Proxy.getInvocationHandler(instance) instanceof PluginProxy proxy
                 ? proxy.plugin.getClass()
