@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PostgresSourceDialect implements SourceDialect {
 
     private static final int SCALE_MAX = 1000;
+    private static final int SHORT_DIGITS = 38;
 
     /** Types whose text is short, though the driver reports no length. */
     private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
@@ -57,6 +59,14 @@ final class PostgresSourceDialect implements SourceDialect {
     /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
     @Override
     public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
+        // The driver decodes most decimals from binary. Their text is needed for NaN, infinities and the longest ones.
+        if (kind == ValueKind.DECIMAL
+                && row.getObject(column) instanceof BigDecimal number
+                && number.scale() >= 0
+                && number.scale() <= SHORT_DIGITS
+                && number.precision() <= SHORT_DIGITS) {
+            return number;
+        }
         if (!kind.isDated()) {
             Object value = SourceDialect.super.read(row, column, kind);
             return LocalTime.MAX.equals(value) || OffsetTime.MAX.equals(value) ? row.getString(column) : value;

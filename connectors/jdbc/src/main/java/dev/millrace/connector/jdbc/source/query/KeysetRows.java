@@ -33,6 +33,9 @@ public final class KeysetRows implements SortedRows {
     private final boolean waitsForTransactions;
     private boolean warned;
 
+    /** Padding doubles the database's work for a row, so pages do without it until a row needs it. */
+    private boolean needsPadding;
+
     public KeysetRows(
             Relations relations,
             KeysetQueries queries,
@@ -51,12 +54,26 @@ public final class KeysetRows implements SortedRows {
     public Page page(Range range, int limit) {
         Page page = session.inSnapshot(connection -> {
             Selection selection = relations.select(connection, queries.relation(), heap.fetchBytes());
-            return session.execute(
-                    connection, queries.page(selection, range, limit), selection.fetchRows(), result -> new PageReader(
-                                    result, selection, queries, reader)
-                            .read(heap.pageBytes(), (key, bytes) -> false));
+            if (selection.isPadded() && !needsPadding) {
+                Page narrow = page(connection, selection.unpadded(), range, limit, (key, bytes) -> {
+                    needsPadding = true;
+                    return false;
+                });
+                if (!needsPadding) {
+                    return narrow;
+                }
+            }
+            return page(connection, selection, range, limit, (key, bytes) -> false);
         });
         return new Page(page.rows(), page.hasMore() || page.rows().size() == limit);
+    }
+
+    private Page page(Connection connection, Selection selection, Range range, int limit, PageReader.Gate gate)
+            throws SQLException {
+        return session.execute(
+                connection, queries.page(selection, range, limit), selection.fetchRows(), result -> new PageReader(
+                                result, selection, queries, reader)
+                        .read(heap.pageBytes(), gate));
     }
 
     @Override

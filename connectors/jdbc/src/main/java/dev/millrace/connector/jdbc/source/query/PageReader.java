@@ -89,7 +89,9 @@ final class PageReader {
 
     private static long bytes(Struct row) {
         long bytes = 0;
-        for (Field field : row.schema().fields()) {
+        List<Field> fields = row.schema().fields();
+        for (int i = 0; i < fields.size(); i++) {
+            Field field = fields.get(i);
             Object value = row.get(field);
             bytes += field.schema().type() == Schema.Type.ARRAY && value != null
                     ? bytes((List<?>) value)

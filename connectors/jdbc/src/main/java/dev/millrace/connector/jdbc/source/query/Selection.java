@@ -57,6 +57,15 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
         return !measured.isEmpty() && (transfer == Transfer.STREAM || transfer == Transfer.BATCHES);
     }
 
+    boolean isPadded() {
+        return transfer == Transfer.PADDED_BATCHES && !measured.isEmpty();
+    }
+
+    /** Returns the selection that leaves out the rows which would be padded. */
+    Selection unpadded() {
+        return new Selection(columns, measured, Transfer.BATCHES, widthBytes, fetchBytes);
+    }
+
     Selection widened(long rowBytes) {
         return new Selection(columns, measured, transfer, Math.max(widthBytes, rowBytes), fetchBytes);
     }
@@ -101,7 +110,7 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
      * @param from the statement from its FROM on
      */
     Sql select(List<String> keys, Sql from) {
-        if (transfer == Transfer.PADDED_BATCHES && !measured.isEmpty()) {
+        if (isPadded()) {
             return padded(keys, from);
         }
         Stream<String> values = transfer == Transfer.IN_PROCESS

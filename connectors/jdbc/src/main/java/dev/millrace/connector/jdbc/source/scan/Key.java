@@ -16,6 +16,25 @@ public record Key(List<Object> values) {
         return new Key(List.of(values));
     }
 
+    /** Runs for each row, where the generated method and a list's iterators are slow. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        if (!(other instanceof Key key) || key.values.size() != values.size()) {
+            return false;
+        }
+        for (int i = values.size() - 1; i >= 0; i--) {
+            if (!values.get(i).equals(key.values.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public int hashCode() {
+        return values.hashCode();
+    }
+
     public boolean isEmpty() {
         return values.isEmpty();
     }
