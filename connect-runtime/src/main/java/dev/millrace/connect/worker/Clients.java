@@ -48,6 +48,9 @@ public final class Clients {
      */
     private static final int BATCH_BYTES = 128 * 1024;
 
+    /** A commit sends the open batches, and committed readers see nothing before. Until then, batches can fill. */
+    private static final int TRANSACTION_LINGER_MS = 100;
+
     /** Lets the system size a socket's buffer. Kafka's fixed sizes split a batch or a fetch into many reads and writes. */
     private static final int SYSTEM_BUFFER = -1;
 
@@ -240,6 +243,7 @@ public final class Clients {
      */
     Map<String, Object> transactionalProducerSettings(Owner owner, int transactionTimeoutMs) {
         Map<String, Object> standard = new HashMap<>(compression(owner));
+        standard.put(ProducerConfig.LINGER_MS_CONFIG, TRANSACTION_LINGER_MS);
         standard.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, transactionTimeoutMs);
         standard.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(config.groupId(), owner.task()));
         return producerSettings(owner, "connector-producer-" + owner.task(), standard);
