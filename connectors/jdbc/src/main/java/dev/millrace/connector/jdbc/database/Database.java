@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.database;
 
 import java.sql.BatchUpdateException;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
@@ -136,7 +137,10 @@ public final class Database implements AutoCloseable {
     public <T> T inTransaction(Handle handle, HandleCallback<T, SQLException> work) throws SQLException {
         return handle.inTransaction(open -> {
             if (limits != null) {
-                open.execute(limits);
+                // Jdbi's own statement takes a millisecond until it is compiled, and each transaction has this one.
+                try (PreparedStatement statement = open.getConnection().prepareStatement(limits)) {
+                    statement.execute();
+                }
             }
             return work.withHandle(open);
         });

@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.sql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.millrace.connector.values.ValueException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -54,14 +56,18 @@ public final class SqlText {
 
     /** Refuses text that UTF-8 can't encode: drivers would send a question mark. */
     static String requireUnicode(String text) throws ValueException {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                if (Character.isBmpCodePoint(text.codePointAt(i))) {
-                    throw new ValueException("has half of a surrogate pair, which is no Unicode character");
-                }
-                i++;
-            }
+        if (hasSurrogate(text) && !UTF_8.newEncoder().canEncode(text)) {
+            throw new ValueException("has half of a surrogate pair, which is no Unicode character");
         }
         return text;
+    }
+
+    private static boolean hasSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

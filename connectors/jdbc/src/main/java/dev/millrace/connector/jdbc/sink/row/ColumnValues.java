@@ -84,8 +84,8 @@ final class ColumnValues {
 
     /** Returns whether the column gets the number, text or bytes of a logical type, because it has no use for their meaning. */
     private static boolean keepsCarrier(ColumnType column, @Nullable Schema schema) {
-        LogicalType logical = LogicalType.of(schema);
-        if (schema == null || logical == null || column.isTemporal()) {
+        LogicalType logical = column.isTemporal() ? null : LogicalType.of(schema);
+        if (schema == null || logical == null) {
             return false;
         }
         return switch (logical) {
