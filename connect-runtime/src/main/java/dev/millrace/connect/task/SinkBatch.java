@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Converts and transforms consumed records, and holds them until the connector accepts them. Task's thread only. */
@@ -31,16 +30,13 @@ final class SinkBatch {
         this.topicsInUse = topicsInUse;
     }
 
-    /** Adds the records of a partition, and returns their size in bytes. */
-    long add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
+    void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> consumed) {
         boolean replay = partition.topic().equals(settings.recovery().replayTopic());
         if (!replay) {
             topicsInUse.add(partition.topic());
         }
         PartitionLedger ledger = settings.counters().ledger().of(partition);
-        long bytes = 0;
         for (ConsumerRecord<byte[], byte[]> position : consumed) {
-            bytes += bytes(position);
             boolean first = ledger.onRead(position.offset());
             if (dead.hasLetter(partition, position)) {
                 ledger.onSetAside(position.offset());
@@ -48,16 +44,6 @@ final class SinkBatch {
                 ledger.onFiltered();
             }
         }
-        return bytes;
-    }
-
-    private static long bytes(ConsumerRecord<byte[], byte[]> record) {
-        long bytes = (long) Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
-        for (Header header : record.headers()) {
-            byte[] value = header.value();
-            bytes += value == null ? 0 : value.length;
-        }
-        return bytes;
     }
 
     /** Adds a record or gives it up. Returns false if it is dropped instead. */

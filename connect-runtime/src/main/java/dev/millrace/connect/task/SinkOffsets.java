@@ -117,11 +117,11 @@ final class SinkOffsets {
                 .sum();
     }
 
-    /** Seeks back to the records that were not delivered, the last poll's included. */
-    void unread(ConsumerRecords<byte[], byte[]> lastPoll) {
-        Set<TopicPartition> undelivered = new HashSet<>(read.keySet());
-        undelivered.addAll(lastPoll.partitions());
-        delivered(undelivered).forEach((partition, upTo) -> move(partition, upTo.offset()));
+    /** Seeks back to records that were not delivered. */
+    void unread(ConsumerRecords<byte[], byte[]> records) {
+        for (TopicPartition partition : records.partitions()) {
+            move(partition, records.records(partition).get(0).offset());
+        }
     }
 
     private void move(TopicPartition partition, long offset) {
@@ -143,13 +143,13 @@ final class SinkOffsets {
     }
 
     /**
-     * Moves to the consumer's positions, where all returned records are delivered. That includes transaction markers, which
+     * Moves to the consumer's positions, when all returned records are delivered. That includes transaction markers, which
      * the consumer skips.
      */
     void moveToPositions(Collection<TopicPartition> partitions) {
         delivered(partitions).forEach((partition, upTo) -> {
             long position = position(partition, upTo.offset());
-            if (position > upTo.offset() && !read.containsKey(partition)) {
+            if (position > upTo.offset()) {
                 delivered.put(partition, new OffsetAndMetadata(position));
             }
         });

@@ -18,10 +18,9 @@ public record SinkTaskSettings(
         TaskCounters counters,
         boolean reportsErrants,
         long commitIntervalMs,
-        SinkRecovery recovery,
-        PutSize putSize) {
+        SinkRecovery recovery) {
 
-    /** Creates the settings of a task that fails when a write fails, and gets one poll in each put. */
+    /** Creates the settings of a task that fails when a write fails. */
     public SinkTaskSettings(
             TaskId id,
             SinkTask task,
@@ -30,15 +29,6 @@ public record SinkTaskSettings(
             TaskCounters counters,
             boolean reportsErrants,
             long commitIntervalMs) {
-        this(
-                id,
-                task,
-                config,
-                errors,
-                counters,
-                reportsErrants,
-                commitIntervalMs,
-                SinkRecovery.NONE,
-                PutSize.onePoll());
+        this(id, task, config, errors, counters, reportsErrants, commitIntervalMs, SinkRecovery.NONE);
     }
 }

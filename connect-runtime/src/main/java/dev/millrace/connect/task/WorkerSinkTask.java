@@ -42,9 +42,6 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** The same near the end of the input. Waking the consumer instead could break off a commit or a rebalance. */
     private static final long POLL_NEAR_END_MS_MAX = 20;
 
-    /** The longest wait for the next fetch of a backlog, while a batch has room. */
-    private static final long FETCH_WAIT_MS = 10;
-
     /** The wait before a batch is delivered again, if the connector sets none. */
     private static final long REDELIVERY_MS = 1_000;
 
@@ -177,63 +174,33 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         long untilMs = redeliverAtMs == 0 ? nextCommitMs : Math.min(nextCommitMs, redeliverAtMs);
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
         long pollMsMax = settings.counters().ledger().isEndExpected() ? POLL_NEAR_END_MS_MAX : POLL_MS_MAX;
-        ConsumerRecords<byte[], byte[]> records = consume(Math.max(0, Math.min(timeoutMs, pollMsMax)));
-        if (records == null) {
-            return false;
-        }
-        long startMs = clock.nowMs();
-        int count = 0;
-        long bytes = 0;
-        while (records != null) {
-            try {
-                bytes += add(records);
-            } catch (TaskStoppingException e) {
-                offsets.unread(records);
-                batch.records().clear();
-                return false;
-            }
-            count += records.count();
-            boolean more = settings.putSize().hasRoom(count, bytes, clock.nowMs() - startMs) && hasBacklog(records);
-            records = more ? consume(FETCH_WAIT_MS) : null;
-        }
-        if (redeliverAtMs == 0) {
-            deliver(); // Empty batches are delivered too: connectors do timed work in put.
-            long endMs = clock.nowMs();
-            settings.putSize().onPut(redeliverAtMs == 0 ? count : 0, endMs - startMs, endMs);
-        }
-        return count > 0;
-    }
-
-    /** Returns null if the task is woken. */
-    private @Nullable ConsumerRecords<byte[], byte[]> consume(long timeoutMs) {
+        ConsumerRecords<byte[], byte[]> records;
         try {
-            return consumer.poll(Duration.ofMillis(timeoutMs));
+            records = consumer.poll(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
-            return null;
+            return false;
         }
-    }
-
-    /** Adds records to the batch, and returns their size in bytes. */
-    private long add(ConsumerRecords<byte[], byte[]> records) {
         if (!records.isEmpty()) {
             flushed = null;
             settings.counters().undelivered(batch.records().size() + records.count());
         }
-        long bytes = 0;
-        for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
-            offsets.read(consumed.get(consumed.size() - 1));
-            bytes += batch.add(partition, consumed);
+        try {
+            for (TopicPartition partition : records.partitions()) {
+                List<ConsumerRecord<byte[], byte[]>> consumed = records.records(partition);
+                offsets.read(consumed.get(consumed.size() - 1));
+                batch.add(partition, consumed);
+            }
+        } catch (TaskStoppingException e) {
+            offsets.unread(records);
+            batch.records().clear();
+            return false;
         }
         settings.counters().in(records.count());
-        return bytes;
-    }
-
-    private boolean hasBacklog(ConsumerRecords<byte[], byte[]> lastPoll) {
-        return lastPoll.count() >= PutSize.POLL_RECORDS
-                || lastPoll.partitions().stream()
-                        .anyMatch(partition -> consumer.currentLag(partition).orElse(0) > 0);
+        if (redeliverAtMs == 0) {
+            deliver(); // Empty batches are delivered too: connectors do timed work in put.
+        }
+        return !records.isEmpty();
     }
 
     private void deliver() {

@@ -11,7 +11,6 @@ import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
 import dev.millrace.connect.task.GroupedPolls;
-import dev.millrace.connect.task.PutSize;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.SourceDelivery;
@@ -48,7 +47,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
@@ -81,7 +79,6 @@ final class TaskFactory implements TaskThread.Parts {
     private final OffsetCommitter committer;
     private final Metrics metrics;
     private final InstantSource clock;
-    private final PutMemory putMemory = new PutMemory(Runtime.getRuntime().maxMemory());
 
     TaskFactory(
             WorkerConfig config,
@@ -283,8 +280,7 @@ final class TaskFactory implements TaskThread.Parts {
                 thread.counters(),
                 !reporters.isEmpty(),
                 config.offsetFlushIntervalMs(),
-                recovery,
-                putSize(owner, held));
+                recovery);
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),
@@ -307,17 +303,6 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
-    }
-
-    /** A user who sets the size or the time of polls has chosen the size of puts. */
-    private PutSize putSize(Clients.Owner owner, List<AutoCloseable> held) {
-        Map<String, Object> consumer = clients.sinkConsumerSettings(owner);
-        if (consumer.containsKey(ConsumerConfig.MAX_POLL_RECORDS_CONFIG)
-                || consumer.containsKey(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG)) {
-            return PutSize.onePoll();
-        }
-        held.add(putMemory.addTask());
-        return new PutSize(putMemory::bytesPerTask);
     }
 
     private TopicsInUse topicsInUse(TaskId task) {

@@ -22,7 +22,6 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
-import org.apache.kafka.connect.transforms.predicates.HasHeaderKey;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -42,7 +41,6 @@ class WorkerSinkTaskTest {
     private final List<Transformations.Link<SinkRecord>> links = new ArrayList<>();
     private final TreeSet<String> topicsInUse = new TreeSet<>();
     private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
-    private final PutSize putSize = new PutSize(() -> Long.MAX_VALUE);
     private boolean tolerant;
     private WorkerSinkTask workerTask;
     private long nextOffset;
@@ -63,16 +61,7 @@ class WorkerSinkTaskTest {
         JsonConverter values = new JsonConverter();
         values.configure(Map.of("schemas.enable", "false"), false);
         workerTask = new WorkerSinkTask(
-                new SinkTaskSettings(
-                        ID,
-                        task,
-                        Map.of("topics", "lines"),
-                        errors,
-                        counters,
-                        true,
-                        COMMIT_INTERVAL_MS,
-                        SinkRecovery.NONE,
-                        putSize),
+                new SinkTaskSettings(ID, task, Map.of("topics", "lines"), errors, counters, true, COMMIT_INTERVAL_MS),
                 consumer,
                 new Transformations<>(links),
                 new Converters(keys, values, new SimpleHeaderConverter()),
@@ -110,74 +99,6 @@ class WorkerSinkTaskTest {
 
     private void failing(RuntimeException error) {
         task.failures.add(error);
-    }
-
-    @Nested
-    class that_has_proved_quick {
-
-        private void startWithThreePolls() {
-            putSize.onPut(1_000_000, 1, clock.nowMs);
-            start();
-            consumer.setMaxPollRecords(2);
-            consumer.updateEndOffsets(Map.of(LINES_0, 6L));
-            arrive("1", "2", "3", "4", "5", "6");
-        }
-
-        private void atSecondPoll(Runnable event) {
-            consumer.scheduleNopPollTask();
-            consumer.schedulePollTask(event);
-        }
-
-        @Test
-        void puts_a_backlog_at_once() {
-            startWithThreePolls();
-            step();
-
-            assertThat(task.puts).isEqualTo(1);
-            assertThat(task.values).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
-        }
-
-        @Test
-        void commits_no_waiting_record_when_it_loses_the_partition() {
-            startWithThreePolls();
-            atSecondPoll(() -> consumer.rebalance(List.of(LINES_1)));
-            step();
-
-            assertThat(task.offered.get(LINES_0).offset()).isZero();
-            assertThat(task.values).isEmpty();
-        }
-
-        @Test
-        void commits_no_waiting_record_when_it_stops_in_a_retry() {
-            tolerant = true;
-            links.add(new Transformations.Link<>(
-                    new FailTransiently<>(),
-                    new HasHeaderKey<SinkRecord>() {
-                        @Override
-                        public boolean test(SinkRecord record) {
-                            return record.kafkaOffset() == 2;
-                        }
-                    },
-                    false));
-            build();
-            startWithThreePolls();
-            clock.stopping = true;
-            step();
-            workerTask.close(false);
-
-            assertThat(task.values).isEmpty();
-            assertThat(counters.in()).isEqualTo(2);
-            assertThat(consumer.committed).isEmpty();
-        }
-
-        @Test
-        void puts_the_waiting_records_when_it_is_woken() {
-            startWithThreePolls();
-            atSecondPoll(workerTask::wake);
-            step();
-
-            assertThat(task.values).containsExactly(1L, 2L);
-        }
     }
 
     @Nested

@@ -127,9 +127,15 @@ class WriteBehindTest {
     }
 
     @Test
-    void gathers_nothing_without_offsets_in_the_database() {
-        start(Worker.strict(), "exactly.once", "false").put(batch(1));
+    void gathers_without_offsets_in_the_database_and_acknowledges_only_committed_rows() {
+        JdbcSinkTask task = start(Worker.strict(), "exactly.once", "false");
+        task.put(batch(1));
+        assertThat(rows()).isEqualTo(BATCH);
+        assertThat(acknowledged(task, 2)).isEqualTo(2 * BATCH);
         assertThat(rows()).isEqualTo(2 * BATCH);
+
+        task.put(batch(2, "axe", -1));
+        assertThat(acknowledged(task, 3)).isEqualTo(2 * BATCH);
     }
 
     @Test

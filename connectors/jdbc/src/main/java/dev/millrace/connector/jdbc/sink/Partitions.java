@@ -97,9 +97,13 @@ final class Partitions {
         return progress.fresh(records, full);
     }
 
-    /** Returns whether records go on from stored offsets and from all earlier records, and nothing waits. */
-    boolean continues(List<SinkRecord> records) {
-        return offsets != null && waiting.isEmpty() && progress.continues(records);
+    /**
+     * Accepts records that go on from stored offsets and from all earlier records, while nothing waits. Returns those that
+     * decide the next marks; null if it accepts none.
+     */
+    @Nullable
+    List<SinkRecord> continueWith(List<SinkRecord> records) {
+        return waiting.isEmpty() ? progress.continueWith(records, offsets != null) : null;
     }
 
     /** Prepares to move the marks past records that are done, and past some that wait from here on. */

@@ -61,13 +61,13 @@ final class Progress {
         boolean begun;
         boolean verified;
 
-        boolean continuesAt(long offset) {
+        boolean continuesAt(long offset, boolean needsMark) {
             return reading == Reading.NORMAL
                     && resumeAt == NONE
                     && verified
                     && unread.isEmpty()
-                    && mark != null
-                    && offset >= Math.max(mark.next(), accepted);
+                    && offset >= accepted
+                    && (mark == null ? !needsMark : offset >= mark.next());
         }
 
         long readFrom() {
@@ -218,23 +218,29 @@ final class Progress {
     }
 
     /**
-     * Accepts records that need none of the care of {@link #fresh}: their partitions have marks and are simply read on. After
-     * false, they must pass through {@link #fresh}.
+     * Accepts records that need none of the care of {@link #fresh}: their partitions are simply read on.
+     *
+     * @param needsMarks whether the database stores offsets
+     * @return the last record of each run from one partition; null if the records must pass through {@link #fresh}
      */
-    boolean continues(List<SinkRecord> records) {
+    @Nullable
+    List<SinkRecord> continueWith(List<SinkRecord> records, boolean needsMarks) {
+        List<SinkRecord> ends = new ArrayList<>();
         TopicPartition partition = null;
         Position position = null;
         for (SinkRecord record : records) {
             if (partition == null || position == null || !isIn(partition, record)) {
                 partition = partition(record);
                 position = position(partition);
+                ends.add(record);
             }
-            if (!position.continuesAt(record.originalKafkaOffset())) {
-                return false;
+            if (!position.continuesAt(record.originalKafkaOffset(), needsMarks)) {
+                return null;
             }
             position.accepted = record.originalKafkaOffset() + 1;
+            ends.set(ends.size() - 1, record);
         }
-        return true;
+        return ends;
     }
 
     /**

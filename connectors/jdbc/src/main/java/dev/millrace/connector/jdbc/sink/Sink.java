@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,7 @@ public final class Sink implements AutoCloseable {
     public void put(Collection<SinkRecord> records) {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
-        List<SinkRecord> batch = List.copyOf(records);
+        List<SinkRecord> batch = new ArrayList<>(records);
         if (!checks && behind.offer(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);

@@ -122,11 +122,11 @@ final class SinkWriter implements WaitingWriter {
     }
 
     /**
-     * Starts the transaction for records and their rows. The supplier waits for it and tells whether it was committed, or throws
-     * for an outage.
+     * Starts the transaction that writes rows and moves the marks past {@code ends}. The supplier waits for it and tells whether
+     * it was committed, or throws for an outage.
      */
-    BooleanSupplier start(List<SinkRecord> records, List<Row> changes) {
-        Partitions.Move move = partitions.move(records, List.of());
+    BooleanSupplier start(List<SinkRecord> ends, List<Row> changes) {
+        Partitions.Move move = partitions.move(ends, List.of());
         BooleanSupplier transaction = transactions.start(move::store, changes);
         return () -> {
             boolean committed = transaction.getAsBoolean();

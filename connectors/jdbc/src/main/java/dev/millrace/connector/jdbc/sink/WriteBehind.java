@@ -50,6 +50,10 @@ final class WriteBehind implements AutoCloseable {
     private long runningBytes;
 
     private List<Row> gathered = new ArrayList<>();
+
+    /** The gathered records that decide the marks. */
+    private final List<SinkRecord> gatheredEnds = new ArrayList<>();
+
     private long gatheredBytes;
     private long gatheredSinceMs;
 
@@ -69,7 +73,9 @@ final class WriteBehind implements AutoCloseable {
         // A small batch between large ones is the rest of a fetch.
         int size = batches.isEmpty() ? Math.min(lastSize, records.size()) : Math.max(lastSize, records.size());
         lastSize = records.size();
-        if (failed || records.isEmpty() || size < LOAD_RECORDS || !partitions.continues(records)) {
+        List<SinkRecord> ends =
+                failed || records.isEmpty() || size < LOAD_RECORDS ? null : partitions.continueWith(records);
+        if (ends == null) {
             return false;
         }
         List<Row> rows = writer.rowsOf(records);
@@ -80,6 +86,7 @@ final class WriteBehind implements AutoCloseable {
             return false;
         }
         gather(records, rows);
+        gatheredEnds.addAll(ends);
         if (isDue()) {
             startGathered();
         }
@@ -113,12 +120,11 @@ final class WriteBehind implements AutoCloseable {
         }
         awaitRunning();
         if (!failed) {
-            List<SinkRecord> records = new ArrayList<>(gathered.size());
-            batches.forEach(records::addAll);
-            running = writer.start(records, gathered);
+            running = writer.start(gatheredEnds, gathered);
             runningBatches = batches.size();
             runningBytes = gatheredBytes;
-            gathered = new ArrayList<>();
+            gathered = new ArrayList<>(gathered.size());
+            gatheredEnds.clear();
             gatheredBytes = 0;
         }
     }
@@ -149,6 +155,7 @@ final class WriteBehind implements AutoCloseable {
         HELD_BYTES.addAndGet(-gatheredBytes);
         gatheredBytes = 0;
         gathered.clear();
+        gatheredEnds.clear();
     }
 
     /** Tries to commit all batches. A failure is left to {@link #finish}. */
