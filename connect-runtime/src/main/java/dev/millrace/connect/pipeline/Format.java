@@ -33,7 +33,7 @@ public enum Format {
      */
     static Format of(@Nullable String value, String where) {
         for (Format format : values()) {
-            if (format.text.equals(value == null ? "" : value.strip())) {
+            if (format.text.equalsIgnoreCase(value == null ? "" : value.strip())) {
                 return format;
             }
         }

@@ -37,7 +37,7 @@ class FormatTest {
 
     @Test
     void avro_is_the_converter_of_connectors_that_name_none() throws IOException {
-        Map<String, Map<String, String>> connectors = resolve("format: avro").connectors();
+        Map<String, Map<String, String>> connectors = resolve("format: Avro").connectors();
 
         assertThat(connectors.get("plain"))
                 .isEqualTo(Map.of(
