@@ -13,8 +13,6 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs transformations and converters under the error policy: retries operations that can be retried, and skips failed
@@ -22,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * Task's thread only, except {@link #giveUp}.
  */
 public final class ErrorHandler {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ErrorHandler.class);
 
     private static final long RETRY_DELAY_MS_MIN = 300;
 
@@ -95,7 +91,6 @@ public final class ErrorHandler {
                 throw giveUpOrFail(stage, executing, last);
             }
             if (isOutage) {
-                LOG.warn("Conversion will be tried again: task={} error={}", task, last.getMessage());
                 counters.waitAfter(String.valueOf(last.getMessage()));
             } else {
                 counters.retry();

@@ -23,6 +23,8 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.storage.Converter;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts keys or values to Avro in Confluent's wire format, and back. A value comes back as it was, or a {@link
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("NullAway.Init") // A plugin is configured after its construction.
 public final class AvroConverter implements Converter, Versioned {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AvroConverter.class);
 
     private final Function<RegistryConfig, Registry> registries;
     private final LongSupplier clockMs;
@@ -110,8 +114,11 @@ public final class AvroConverter implements Converter, Versioned {
 
     /** Millrace's worker skips no record for these two, which it knows by Kafka's superclasses of their causes. */
     private static ConnectException registryFailure(KafkaException cause) {
-        return cause instanceof RegistryUnavailableException
-                ? new RetriableException(cause.getMessage(), cause)
-                : new ConnectException(cause.getMessage(), cause);
+        if (cause instanceof RegistryUnavailableException) {
+            // Workers retry without a word. Millrace's shows a plugin's warnings in the status, and during a run.
+            LOG.warn("{}", cause.getMessage());
+            return new RetriableException(cause.getMessage(), cause);
+        }
+        return new ConnectException(cause.getMessage(), cause);
     }
 }
