@@ -1,7 +1,10 @@
 package dev.millrace.connect.json;
 
-import dev.millrace.connect.json.JsonInput.Token;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connect.json.Envelopes.Payload;
 import dev.millrace.connect.json.WrittenSchemas.Prepared;
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.connect.data.Schema;
@@ -19,21 +22,16 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // A plugin is configured after its construction.
 public final class ExactJsonConverter extends JsonConverter {
 
-    private static final String SCHEMA = "schema";
-    private static final String PAYLOAD = "payload";
-    private static final byte[] SCHEMA_LABEL = JsonOutput.label(SCHEMA);
-    private static final byte[] PAYLOAD_LABEL = JsonOutput.label(PAYLOAD);
     private static final int SPARE_OUTPUT_BYTES_MAX = 64 << 10;
 
-    /** The output of the record before, unless a thread is using it. */
-    private final AtomicReference<@Nullable JsonOutput> spareOutput = new AtomicReference<>();
+    /** The output of the record before, unless a thread is using it or that record has failed. */
+    private final AtomicReference<@Nullable RecordOutput> spareOutput = new AtomicReference<>();
 
     private boolean schemasEnabled;
-    private Place root;
-    private Place inEnvelope;
+    private Place place;
     private ValueReader reader;
     private ValueWriter writer;
-    private ReadSchemas readSchemas;
+    private Envelopes envelopes;
     private WrittenSchemas writtenSchemas;
 
     /** The schema of all records, from {@code schema.content}. Records that are read then have no envelope. */
@@ -48,20 +46,24 @@ public final class ExactJsonConverter extends JsonConverter {
         super.configure(settings);
         var config = new JsonConverterConfig(settings);
         schemasEnabled = config.schemasEnabled();
-        root = new Place(config.type().getName());
-        inEnvelope = root.enter();
+        place = new Place(config.type().getName());
         var defaults = new NullDefaults(
                 config.replaceNullWithDefault(),
                 settings.containsKey(JsonConverterConfig.REPLACE_NULL_WITH_DEFAULT_CONFIG));
-        reader = new ValueReader(defaults);
-        writer = new ValueWriter(config.decimalFormat(), defaults);
+        reader = new ValueReader(place, defaults);
+        writer = new ValueWriter(place, config.decimalFormat(), defaults);
         var quietDefaults = new NullDefaults(config.replaceNullWithDefault(), true);
-        var schemaReader = new SchemaReader(new ValueReader(quietDefaults));
-        var schemaWriter = new SchemaWriter(new ValueWriter(config.decimalFormat(), quietDefaults), root.part());
-        readSchemas = new ReadSchemas(schemaReader, config.schemaCacheSize());
+        var schemaReader = new SchemaReader(quietDefaults);
+        var schemaWriter = new SchemaWriter(place, config.decimalFormat(), quietDefaults);
+        envelopes = new Envelopes(schemaReader, place, config.schemaCacheSize());
         writtenSchemas = new WrittenSchemas(schemasEnabled ? schemaWriter : null, config.schemaCacheSize());
+        spareOutput.set(null); // Its limit of nesting depends on the settings.
         byte[] content = config.schemaContent();
-        fixedPlan = content == null || !schemasEnabled ? null : readSchemas.read(new JsonInput(content, root), root);
+        try {
+            fixedPlan = content == null || !schemasEnabled ? null : schemaReader.plan(content);
+        } catch (IOException e) {
+            throw new DataException("schema.content is not JSON: correct it", e);
+        }
     }
 
     @Override
@@ -70,17 +72,23 @@ public final class ExactJsonConverter extends JsonConverter {
             return null;
         }
         Prepared prepared = writtenSchemas.of(schema);
-        JsonOutput spare = spareOutput.getAndSet(null);
-        JsonOutput json = spare != null ? spare : new JsonOutput();
-        writer.write(json, prepared.plan, value, schemasEnabled ? inEnvelope : root);
-        if (schemasEnabled) {
-            json.symbol('}');
+        try {
+            RecordOutput output = spareOutput.getAndSet(null);
+            if (output == null) {
+                output = new RecordOutput(schemasEnabled ? JsonText.ENVELOPED : JsonText.RECORDS);
+            }
+            writer.write(output.json, prepared.plan, value);
+            if (schemasEnabled) {
+                output.json.writeRaw('}');
+            }
+            byte[] record = output.take(prepared.prefix);
+            if (record.length - prepared.prefix.length <= SPARE_OUTPUT_BYTES_MAX) {
+                spareOutput.setRelease(output);
+            }
+            return record;
+        } catch (IOException e) { // Only the limit of nesting.
+            throw place.notJson(e);
         }
-        byte[] record = json.take(prepared.prefix);
-        if (json.capacity() <= SPARE_OUTPUT_BYTES_MAX) {
-            spareOutput.setRelease(json);
-        }
-        return record;
     }
 
     @Override
@@ -88,67 +96,38 @@ public final class ExactJsonConverter extends JsonConverter {
         if (bytes == null) {
             return SchemaAndValue.NULL;
         }
-        var json = new JsonInput(bytes, root);
-        if (json.isAtEnd()) {
-            if (fixedPlan != null) {
-                throw root.refuse("is empty: write JSON, or null");
+        try {
+            byte[] record = JsonText.toUtf8(bytes);
+            return schemasEnabled && fixedPlan == null
+                    ? readEnvelope(record)
+                    : read(JsonText.RECORDS, record, new Payload(fixedPlan, 0, record.length));
+        } catch (IOException e) {
+            throw place.notJson(e);
+        }
+    }
+
+    private SchemaAndValue readEnvelope(byte[] record) throws IOException {
+        Payload payload = envelopes.open(record);
+        try {
+            return read(JsonText.ENVELOPED, record, payload);
+        } catch (IOException | DataException e) {
+            envelopes.parse(record); // A fault of the whole record comes first, as it does with a new schema.
+            throw e;
+        }
+    }
+
+    private SchemaAndValue read(JsonFactory factory, byte[] record, Payload payload) throws IOException {
+        try (JsonParser json = JsonText.parser(factory, record, payload.start(), payload.end())) {
+            if (json.nextToken() == null) {
+                if (schemasEnabled) {
+                    throw place.refuse(json.getParsingContext(), "is empty: write JSON, or null");
+                }
+                return SchemaAndValue.NULL;
             }
-            requireEnvelope(!schemasEnabled);
-            return SchemaAndValue.NULL;
+            Plan plan = payload.plan();
+            Object value = reader.read(json, plan);
+            place.requireEnd(json);
+            return new SchemaAndValue(plan == null ? null : plan.schema, value);
         }
-        SchemaAndValue result = schemasEnabled && fixedPlan == null ? readEnvelope(json) : read(json, fixedPlan, root);
-        json.end();
-        return result;
-    }
-
-    private SchemaAndValue readEnvelope(JsonInput json) {
-        if (json.peek() != Token.OBJECT) {
-            json.skipValue(root); // Text that is not JSON gets the error for that.
-            throw noEnvelope();
-        }
-        requireEnvelope(json.begin('}'));
-        String first = name(json);
-        if (first.equals(SCHEMA)) {
-            Plan plan = readSchemas.read(json, inEnvelope);
-            requireEnvelope(json.hasMore('}') && name(json).equals(PAYLOAD));
-            SchemaAndValue result = read(json, plan, inEnvelope);
-            requireEnvelope(!json.hasMore('}'));
-            return result;
-        }
-        requireEnvelope(first.equals(PAYLOAD));
-        int payload = json.position();
-        json.skipValue(inEnvelope);
-        requireEnvelope(json.hasMore('}') && name(json).equals(SCHEMA));
-        Plan plan = readSchemas.read(json, inEnvelope);
-        requireEnvelope(!json.hasMore('}'));
-        int end = json.position();
-        json.seek(payload);
-        SchemaAndValue result = read(json, plan, inEnvelope);
-        json.seek(end);
-        return result;
-    }
-
-    private static String name(JsonInput envelope) {
-        if (envelope.skip(SCHEMA_LABEL)) {
-            return SCHEMA;
-        }
-        return envelope.skip(PAYLOAD_LABEL) ? PAYLOAD : envelope.name();
-    }
-
-    private SchemaAndValue read(JsonInput json, @Nullable Plan plan, Place place) {
-        return new SchemaAndValue(plan == null ? null : plan.schema, reader.read(json, plan, place));
-    }
-
-    private void requireEnvelope(boolean condition) {
-        if (!condition) {
-            throw noEnvelope();
-        }
-    }
-
-    /** The message begins as Kafka's, which users search for. */
-    private DataException noEnvelope() {
-        return new DataException("JsonConverter with schemas.enable requires \"schema\" and \"payload\" fields and"
-                + " may not contain additional fields. For plain JSON, set "
-                + root.part() + ".converter.schemas.enable=false");
     }
 }

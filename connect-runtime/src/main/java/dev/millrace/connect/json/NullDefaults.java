@@ -1,5 +1,6 @@
 package dev.millrace.connect.json;
 
+import com.fasterxml.jackson.core.JsonStreamContext;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,14 +28,14 @@ final class NullDefaults {
 
     /** Returns the value that stands for a null in the record. */
     @Nullable
-    Object forNull(Schema schema, Place place) {
+    Object forNull(Schema schema, Place place, JsonStreamContext context) {
         Object value = forAbsent(schema);
         if (value != null && schema.isOptional() && !isKnown) {
             isKnown = true;
             LOG.warn(
                     "{} is null and becomes its default: set {}.converter to JsonConverter with"
                             + " {}.converter.replace.null.with.default=false to keep nulls",
-                    place.name(),
+                    place.name(context),
                     place.part(),
                     place.part());
         }

@@ -38,15 +38,6 @@ public final class Numbers {
         return exact;
     }
 
-    /** Returns a Long or a Double as the notation suggests, or a BigDecimal if that type does not hold the number. */
-    static Number withoutSchema(String text) {
-        if (text.indexOf('.') >= 0 || hasExponent(text)) {
-            return doubleOrDecimal(text);
-        }
-        BigDecimal whole = decimal(text);
-        return whole.unscaledValue().bitLength() < Long.SIZE ? (Number) whole.longValue() : whole;
-    }
-
     static double float64(String text) {
         Number number = doubleOrDecimal(text);
         double value = number.doubleValue();
@@ -102,11 +93,7 @@ public final class Numbers {
     }
 
     private static boolean isShort(String text) {
-        return text.length() <= DOUBLE_DIGITS && !hasExponent(text);
-    }
-
-    private static boolean hasExponent(String text) {
-        return text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
+        return text.length() <= DOUBLE_DIGITS && text.indexOf('e') < 0 && text.indexOf('E') < 0;
     }
 
     private static boolean isEqual(BigDecimal number, String text) {

@@ -1,65 +1,58 @@
 package dev.millrace.connect.json;
 
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
-/** The field that is being read or written: names it in errors, and limits its depth. Thread-safe without {@link #moveTo}. */
-final class Place {
-
-    private static final int DEPTH_MAX = StreamReadConstraints.DEFAULT_MAX_DEPTH;
-
-    private final String part;
-    private final @Nullable Place outer;
-    private final int depth;
-    private @Nullable String field;
-
-    /** @param part the name of the whole document, such as "key" */
-    Place(String part) {
-        this(part, null, 0);
-    }
-
-    private Place(String part, @Nullable Place outer, int depth) {
-        this.part = part;
-        this.outer = outer;
-        this.depth = depth;
-    }
-
-    String part() {
-        return part;
-    }
-
-    /** Returns the place of the content of an array or object that starts here. */
-    Place enter() {
-        if (depth == DEPTH_MAX) {
-            throw beyondLimit(DEPTH_MAX + " levels of nesting");
-        }
-        return new Place(part, this, depth + 1);
-    }
-
-    void moveTo(String field) {
-        this.field = field;
-    }
+/**
+ * Names the field or position at which a parser or generator fails. Its errors never quote the record.
+ *
+ * @param part the name of the whole document, such as "key"
+ */
+record Place(String part) {
 
     /** Returns the error for the current field. {@code problem} is the rest of the sentence, without the field's content. */
-    DataException refuse(String problem) {
-        return new DataException(name() + " " + problem);
-    }
-
-    DataException beyondLimit(String limit) {
-        return new DataException("The " + part + " exceeds a limit of JSON: " + limit);
+    DataException refuse(JsonStreamContext context, String problem) {
+        return new DataException(name(context) + " " + problem);
     }
 
     /** Returns the start of a sentence about the current field. */
-    String name() {
+    String name(JsonStreamContext context) {
         Deque<String> names = new ArrayDeque<>();
-        for (Place level = this; level != null; level = level.outer) {
-            if (level.field != null) {
-                names.addFirst(level.field);
+        for (JsonStreamContext level = context; level != null; level = level.getParent()) {
+            if (level.inObject() && level.getCurrentName() != null) {
+                names.addFirst(level.getCurrentName());
             }
         }
         return (names.isEmpty() ? "The " : "Field " + String.join(".", names) + " of the ") + part;
+    }
+
+    void requireEnd(JsonParser json) throws IOException {
+        if (json.nextToken() != null) {
+            throw new DataException("The " + part + " has more than one JSON value"
+                    + position(json.currentTokenLocation()) + ": write each as a record");
+        }
+    }
+
+    /** Translates an error of Jackson. It is left out as the cause, because it quotes the record. */
+    DataException notJson(IOException error) {
+        if (error instanceof StreamConstraintsException limit) {
+            return new DataException("The " + part + " exceeds a limit of JSON: " + limit.getOriginalMessage());
+        }
+        return new DataException("The " + part + " is not JSON"
+                + position(error instanceof JsonProcessingException syntax ? syntax.getLocation() : null)
+                + ": correct the record, or set " + part
+                + ".converter to its format, such as StringConverter for text");
+    }
+
+    private static String position(@Nullable JsonLocation location) {
+        return location == null ? "" : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connect.json;
 
-import dev.millrace.connect.json.JsonInput.Token;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.io.SerializedString;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +59,16 @@ final class Plan {
         /** For {@code Struct.put}, which builds an error text from the field's name for each value. */
         final Field unnamed;
 
-        /** The quoted name and its colon. */
-        final byte[] label;
+        /** The encoded name. Null if it has surrogates, which Jackson escapes only in a String. */
+        final @Nullable SerializedString name;
 
         final @Nullable Plan plan;
 
         private Member(Field field, @Nullable Plan plan) {
             this.field = field;
             this.unnamed = new Field(null, field.index(), field.schema());
-            this.label = JsonOutput.label(field.name());
+            boolean hasSurrogates = field.name().chars().anyMatch(unit -> Character.isSurrogate((char) unit));
+            this.name = hasSurrogates ? null : new SerializedString(field.name());
             this.plan = plan;
         }
     }
@@ -75,9 +77,6 @@ final class Plan {
 
     final Schema schema;
     final Kind kind;
-
-    /** The JSON type in which values are usually written. */
-    final Token token;
 
     /** Of a map. */
     final @Nullable Plan keys;
@@ -105,14 +104,6 @@ final class Plan {
         for (int i = 0; i < members.length; i++) {
             members[i] = new Member(fields.get(i), of(fields.get(i).schema(), parts));
         }
-        this.token = switch (kind) {
-            case BOOLEAN -> Token.BOOLEAN;
-            case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DATE, TIME, TIMESTAMP -> Token.NUMBER;
-            case STRING, BYTES, DECIMAL -> Token.STRING;
-            case ARRAY -> Token.ARRAY;
-            case MAP -> keys != null && keys.schema.type() == Schema.Type.STRING ? Token.OBJECT : Token.ARRAY;
-            case STRUCT -> Token.OBJECT;
-        };
     }
 
     static Plan of(Schema schema) {
@@ -136,9 +127,10 @@ final class Plan {
     }
 
     /** Returns the scale of a decimal. */
-    int scale(Place place) {
+    int scale(Place place, JsonStreamContext context) {
         if (scale == null) {
-            throw place.refuse("is a Decimal without a whole number as its parameter scale: correct the schema");
+            throw place.refuse(
+                    context, "is a Decimal without a whole number as its parameter scale: correct the schema");
         }
         return scale;
     }

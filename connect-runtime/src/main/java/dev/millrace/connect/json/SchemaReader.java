@@ -1,5 +1,6 @@
 package dev.millrace.connect.json;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a schema in the notation of Kafka's JSON converter. Default values are read as exactly as a payload. Immutable. */
 final class SchemaReader {
@@ -21,19 +23,17 @@ final class SchemaReader {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
-    private final ValueReader defaults;
+    private final NullDefaults defaults;
 
-    SchemaReader(ValueReader defaults) {
+    SchemaReader(NullDefaults defaults) {
         this.defaults = defaults;
     }
 
-    /** @param text valid JSON */
-    Schema read(byte[] text) {
-        try {
-            return read(JSON.readTree(text), "the schema");
-        } catch (IOException e) {
-            throw new DataException("The schema exceeds a limit of JSON: " + e.getMessage(), e);
-        }
+    /** Returns null for JSON's null. */
+    @Nullable
+    Plan plan(byte[] text) throws IOException {
+        JsonNode json = JSON.readTree(text);
+        return json.isNull() ? null : Plan.of(read(json, "the schema"));
     }
 
     /** {@code title} names this part of the schema in errors. */
@@ -50,9 +50,11 @@ final class SchemaReader {
             schema.parameter(parameter.getKey(), text(json.path("parameters"), parameter.getKey(), title));
         }
         if (json.has("default")) {
-            var place = new Place("default in " + title);
-            var value = new JsonInput(JSON.writeValueAsBytes(json.get("default")), place);
-            schema.defaultValue(defaults.read(value, Plan.of(schema), place));
+            try (JsonParser value = json.get("default").traverse()) {
+                value.nextToken();
+                var reader = new ValueReader(new Place("default in " + title), defaults);
+                schema.defaultValue(reader.read(value, Plan.of(schema)));
+            }
         }
         return schema.build();
     }

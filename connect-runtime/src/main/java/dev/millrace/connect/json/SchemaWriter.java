@@ -2,7 +2,6 @@ package dev.millrace.connect.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,28 +9,26 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.json.DecimalFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a schema as Kafka's JSON converter does. Kafka's own code never notices a change of a builder. Thread-safe. */
 final class SchemaWriter {
 
-    private static final JsonFactory JSON = new JsonFactory();
-
+    private final Place place;
     private final ValueWriter defaults;
-    private final String part;
 
-    /** @param part "key", "value" or "header" */
-    SchemaWriter(ValueWriter defaults, String part) {
-        this.defaults = defaults;
-        this.part = part;
+    SchemaWriter(Place record, DecimalFormat decimalFormat, NullDefaults nullDefaults) {
+        this.place = new Place(record.part() + "'s schema");
+        this.defaults = new ValueWriter(place, decimalFormat, nullDefaults);
     }
 
     String text(@Nullable Schema schema) {
         var bytes = new ByteArrayOutputStream(); // Jackson escapes surrogates only when it writes bytes.
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        try (JsonGenerator json = JsonText.ENVELOPED.createGenerator(bytes)) {
             write(json, schema);
         } catch (IOException e) {
-            throw new DataException("The " + part + "'s schema cannot be written as JSON: " + e.getMessage(), e);
+            throw new DataException("The " + place.part() + " cannot be written as JSON: " + e.getMessage(), e);
         }
         return bytes.toString(UTF_8);
     }
@@ -103,10 +100,7 @@ final class SchemaWriter {
         }
         if (schema.defaultValue() != null) {
             json.writeFieldName("default");
-            var value = new JsonOutput();
-            defaults.write(
-                    value, Plan.of(schema), schema.defaultValue(), new Place("default in the " + part + "'s schema"));
-            json.writeRawValue(new String(value.take(new byte[0]), UTF_8));
+            defaults.write(json, Plan.of(schema), schema.defaultValue());
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.millrace.connect.json;
 
 import com.fasterxml.jackson.core.Base64Variants;
-import dev.millrace.connect.json.JsonInput.Token;
-import dev.millrace.connect.json.Plan.Kind;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.SerializableString;
 import dev.millrace.connect.json.Plan.Member;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -22,121 +24,116 @@ import org.jspecify.annotations.Nullable;
 /** Reads a JSON value as Connect's data: exactly, or with a {@link DataException} that names the field. Thread-safe. */
 final class ValueReader {
 
+    private final Place place;
     private final NullDefaults defaults;
 
-    ValueReader(NullDefaults defaults) {
+    ValueReader(Place place, NullDefaults defaults) {
+        this.place = place;
         this.defaults = defaults;
     }
 
-    @SuppressWarnings("JavaUtilDate") // Connect's class for dates and times.
+    /** Reads the value that starts at the current token, and leaves the parser at its last token. */
     @Nullable
-    Object read(JsonInput json, @Nullable Plan plan, Place place) {
-        Token token = json.peek();
+    Object read(JsonParser json, @Nullable Plan plan) throws IOException {
         try {
-            if (plan == null) {
-                return withoutSchema(json, token, place);
-            }
-            if (token != plan.token) {
-                return inOtherNotation(json, token, plan, place);
-            }
-            return switch (plan.kind) {
-                case BOOLEAN -> json.bool();
-                case INT8 -> (byte) whole(json, plan, Byte.MIN_VALUE, Byte.MAX_VALUE);
-                case INT16 -> (short) whole(json, plan, Short.MIN_VALUE, Short.MAX_VALUE);
-                case INT32 -> (int) whole(json, plan, Integer.MIN_VALUE, Integer.MAX_VALUE);
-                case INT64 -> whole(json, plan, Long.MIN_VALUE, Long.MAX_VALUE);
-                case FLOAT32 -> Numbers.float32(json.number());
-                case FLOAT64 -> Numbers.float64(json.number());
-                case STRING -> json.string();
-                case BYTES -> bytes(json, plan, place);
-                case ARRAY -> array(json, plan.values, place);
-                case MAP -> token == Token.OBJECT ? object(json, plan.values, place) : pairs(json, plan, place);
-                case STRUCT -> struct(json, plan, place);
-                case DECIMAL -> decimal(json, plan, place);
-                case DATE -> new Date(whole(json, plan, Integer.MIN_VALUE, Integer.MAX_VALUE) * Plan.DAY_MS);
-                case TIME -> new Date(whole(json, plan, 0, Plan.DAY_MS));
-                case TIMESTAMP -> new Date(whole(json, plan, Long.MIN_VALUE, Long.MAX_VALUE));
-            };
+            return plan == null ? withoutSchema(json) : withSchema(json, plan);
         } catch (ArithmeticException e) {
-            throw place.refuse(String.valueOf(e.getMessage()));
+            throw refuse(json, String.valueOf(e.getMessage()));
         }
     }
 
-    private @Nullable Object withoutSchema(JsonInput json, Token token, Place place) {
-        return switch (token) {
-            case OBJECT -> object(json, null, place);
-            case ARRAY -> array(json, null, place);
-            case STRING -> json.string();
-            case NUMBER -> {
-                long value = json.plainLong();
-                yield value != JsonInput.NOT_PLAIN ? (Object) value : Numbers.withoutSchema(json.number());
-            }
-            case BOOLEAN -> json.bool();
-            case NULL -> {
-                json.skipValue(place);
-                yield null;
-            }
+    private @Nullable Object withoutSchema(JsonParser json) throws IOException {
+        return switch (json.currentToken()) {
+            case VALUE_NULL -> null;
+            case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
+            case VALUE_NUMBER_INT -> isLong(json) ? (Object) json.getLongValue() : Numbers.decimal(json.getText());
+            case VALUE_NUMBER_FLOAT -> Numbers.doubleOrDecimal(json.getText());
+            case START_ARRAY -> array(json, null);
+            case START_OBJECT -> object(json, null);
+            default -> json.getText();
         };
     }
 
-    private @Nullable Object inOtherNotation(JsonInput json, Token token, Plan plan, Place place) {
-        if (token == Token.NUMBER && plan.kind == Kind.DECIMAL) {
-            return Numbers.decimal(json.number());
+    @SuppressWarnings("JavaUtilDate") // Connect's class for dates and times.
+    private @Nullable Object withSchema(JsonParser json, Plan plan) throws IOException {
+        Schema schema = plan.schema;
+        if (json.hasToken(JsonToken.VALUE_NULL)) {
+            if (!allowsNull(schema)) {
+                throw refuse(json, "is null, but is required: make it optional in the schema");
+            }
+            return defaults.forNull(schema, place, json.getParsingContext());
         }
-        if (token == Token.STRING && (plan.kind == Kind.FLOAT32 || plan.kind == Kind.FLOAT64)) {
-            return notFinite(json.string(), plan, place);
-        }
-        json.skipValue(place);
-        if (token != Token.NULL) {
-            throw mismatch(token, plan, place);
-        }
-        if (!allowsNull(plan.schema)) {
-            throw place.refuse("is null, but is required: make it optional in the schema");
-        }
-        return defaults.forNull(plan.schema, place);
+        return switch (plan.kind) {
+            case BOOLEAN ->
+                require(json, schema, json.currentToken().isBoolean()).getBooleanValue();
+            case INT8 -> (byte) whole(json, schema, Byte.MIN_VALUE, Byte.MAX_VALUE);
+            case INT16 -> (short) whole(json, schema, Short.MIN_VALUE, Short.MAX_VALUE);
+            case INT32 -> (int) whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE);
+            case INT64 -> whole(json, schema, Long.MIN_VALUE, Long.MAX_VALUE);
+            case FLOAT32 ->
+                json.currentToken().isNumeric() ? Numbers.float32(json.getText()) : (float) notFinite(json, schema);
+            case FLOAT64 -> json.currentToken().isNumeric() ? Numbers.float64(json.getText()) : notFinite(json, schema);
+            case STRING -> require(json, schema, JsonToken.VALUE_STRING).getText();
+            case BYTES -> bytes(json, schema);
+            case ARRAY -> array(require(json, schema, JsonToken.START_ARRAY), plan.values);
+            case MAP ->
+                schema.keySchema().type() == Schema.Type.STRING
+                        ? object(require(json, schema, JsonToken.START_OBJECT), plan.values)
+                        : pairs(require(json, schema, JsonToken.START_ARRAY), plan);
+            case STRUCT -> struct(require(json, schema, JsonToken.START_OBJECT), plan);
+            case DECIMAL -> decimal(json, plan);
+            case DATE -> new Date(whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE) * Plan.DAY_MS);
+            case TIME -> new Date(whole(json, schema, 0, Plan.DAY_MS));
+            case TIMESTAMP -> new Date(whole(json, schema, Long.MIN_VALUE, Long.MAX_VALUE));
+        };
     }
 
     private boolean allowsNull(Schema schema) {
         return schema.isOptional() || defaults.forAbsent(schema) != null;
     }
 
-    private static long whole(JsonInput json, Plan plan, long min, long max) {
-        long value = json.plainLong();
-        if (value == JsonInput.NOT_PLAIN) {
-            value = Numbers.int64(json.number());
-        }
+    private static boolean isLong(JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_NUMBER_INT) && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
+    }
+
+    private long whole(JsonParser json, Schema schema, long min, long max) throws IOException {
+        require(json, schema, json.currentToken().isNumeric());
+        long value = isLong(json) ? json.getLongValue() : Numbers.int64(json.getText());
         if (value < min || value > max) {
-            throw new ArithmeticException(
-                    "is outside the range of " + name(plan) + ": correct the record or its schema");
+            throw refuse(json, "is outside the range of " + name(schema) + ": correct the record or its schema");
         }
         return value;
     }
 
     /** JSON has no notation for these numbers, so they are written as strings. */
-    private static Object notFinite(String text, Plan plan, Place place) {
-        return switch (text) {
-            case "NaN", "Infinity", "-Infinity" ->
-                plan.kind == Kind.FLOAT32 ? (Object) Float.valueOf(text) : Double.valueOf(text);
-            default -> throw mismatch(Token.STRING, plan, place);
+    private double notFinite(JsonParser json, Schema schema) throws IOException {
+        return switch (require(json, schema, JsonToken.VALUE_STRING).getText()) {
+            case "NaN" -> Double.NaN;
+            case "Infinity" -> Double.POSITIVE_INFINITY;
+            case "-Infinity" -> Double.NEGATIVE_INFINITY;
+            default -> throw mismatch(json, schema);
         };
     }
 
-    private static BigDecimal decimal(JsonInput json, Plan plan, Place place) {
-        byte[] unscaled = bytes(json, plan, place);
-        if (unscaled.length == 0) {
-            throw place.refuse("is an empty string: write a number, or null");
+    private BigDecimal decimal(JsonParser json, Plan plan) throws IOException {
+        if (json.currentToken().isNumeric()) {
+            return Numbers.decimal(json.getText());
         }
-        return new BigDecimal(new BigInteger(unscaled), plan.scale(place));
+        byte[] unscaled = bytes(json, plan.schema);
+        if (unscaled.length == 0) {
+            throw refuse(json, "is an empty string: write a number, or null");
+        }
+        return new BigDecimal(new BigInteger(unscaled), plan.scale(place, json.getParsingContext()));
     }
 
-    private static byte[] bytes(JsonInput json, Plan plan, Place place) {
-        String text = json.string();
+    private byte[] bytes(JsonParser json, Schema schema) throws IOException {
+        String text = require(json, schema, JsonToken.VALUE_STRING).getText();
         try {
             return isPlainBase64(text)
                     ? Base64.getDecoder().decode(text)
                     : Base64Variants.getDefaultVariant().decode(text.trim());
         } catch (IllegalArgumentException e) { // Its message quotes the record.
-            throw place.refuse("is not Base64, but its type is " + name(plan) + ": correct the record or its schema");
+            throw refuse(json, "is not Base64, but its type is " + name(schema) + ": correct the record or its schema");
         }
     }
 
@@ -150,127 +147,138 @@ final class ValueReader {
         return text.length() % 4 == 0;
     }
 
-    private List<@Nullable Object> array(JsonInput json, @Nullable Plan items, Place place) {
+    private List<@Nullable Object> array(JsonParser json, @Nullable Plan items) throws IOException {
         List<@Nullable Object> list = new ArrayList<>();
-        Place inner = place.enter();
-        for (boolean more = json.begin(']'); more; more = json.hasMore(']')) {
-            list.add(read(json, items, inner));
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            list.add(read(json, items));
         }
         return list;
     }
 
-    private Map<@Nullable Object, @Nullable Object> object(JsonInput json, @Nullable Plan values, Place place) {
+    private Map<@Nullable Object, @Nullable Object> object(JsonParser json, @Nullable Plan values) throws IOException {
         Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
-        Place inner = place.enter();
-        for (boolean more = json.begin('}'); more; more = json.hasMore('}')) {
-            String name = json.name();
-            inner.moveTo(name);
-            put(map, name, read(json, values, inner), inner);
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            json.nextToken();
+            put(json, map, name, read(json, values));
         }
         return map;
     }
 
-    private Map<@Nullable Object, @Nullable Object> pairs(JsonInput json, Plan plan, Place place) {
+    private Map<@Nullable Object, @Nullable Object> pairs(JsonParser json, Plan plan) throws IOException {
         Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
-        Place inner = place.enter();
-        for (boolean more = json.begin(']'); more; more = json.hasMore(']')) {
-            requirePair(json.peek() == Token.ARRAY && json.begin(']'), inner);
-            Place pair = inner.enter();
-            Object key = read(json, plan.keys, pair);
-            requirePair(json.hasMore(']'), pair);
-            put(map, key, read(json, plan.values, pair), pair);
-            requirePair(!json.hasMore(']'), pair);
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            requirePair(json, json.isExpectedStartArrayToken() && json.nextToken() != JsonToken.END_ARRAY);
+            Object key = read(json, plan.keys);
+            requirePair(json, json.nextToken() != JsonToken.END_ARRAY);
+            put(json, map, key, read(json, plan.values));
+            requirePair(json, json.nextToken() == JsonToken.END_ARRAY);
         }
         return map;
     }
 
-    private static void requirePair(boolean condition, Place place) {
+    private void requirePair(JsonParser json, boolean condition) {
         if (!condition) {
-            throw place.refuse("is a map whose keys are no strings: write each entry as [key, value]");
+            throw refuse(json, "is a map whose keys are no strings: write each entry as [key, value]");
         }
     }
 
-    private static void put(
-            Map<@Nullable Object, @Nullable Object> map, @Nullable Object key, @Nullable Object value, Place place) {
+    private void put(
+            JsonParser json,
+            Map<@Nullable Object, @Nullable Object> map,
+            @Nullable Object key,
+            @Nullable Object value) {
         int size = map.size();
         Object earlier = map.put(key, value);
         if (map.size() == size) {
-            requireSame(earlier, value, place);
+            requireSame(json, earlier, value);
         }
     }
 
-    private static void requireSame(@Nullable Object earlier, @Nullable Object value, Place place) {
+    private void requireSame(JsonParser json, @Nullable Object earlier, @Nullable Object value) {
         if (!Objects.deepEquals(earlier, value)) {
-            throw place.refuse("has two values under one name: remove one");
+            throw refuse(json, "has two values under one name: remove one");
         }
     }
 
-    private Struct struct(JsonInput json, Plan plan, Place place) {
+    private Struct struct(JsonParser json, Plan plan) throws IOException {
         Member[] members = plan.members;
         var struct = new Struct(plan.schema.schema());
         boolean[] isRead = new boolean[members.length];
-        Place inner = place.enter();
-        int next = 0; // Most fields come in the schema's order.
-        for (boolean more = json.begin('}'); more; more = json.hasMore('}')) {
-            Member member =
-                    next < members.length && json.skip(members[next].label) ? members[next] : find(json, plan, inner);
-            if (member == null) {
-                continue;
-            }
+        Member member = nextMember(json, plan, 0);
+        while (member != null) {
             int index = member.field.index();
-            inner.moveTo(member.field.name());
-            Object value = read(json, member.plan, inner);
+            json.nextToken();
+            Object value = read(json, member.plan);
             if (isRead[index]) {
-                requireSame(struct.getWithoutDefault(member.field.name()), value, inner);
+                requireSame(json, struct.getWithoutDefault(member.field.name()), value);
             }
             struct.put(member.unnamed, value);
             isRead[index] = true;
-            next = index + 1;
+            member = nextMember(json, plan, index + 1);
         }
         for (int i = 0; i < members.length; i++) {
             if (!isRead[i]) {
-                struct.put(members[i].unnamed, absent(members[i].field, place));
+                struct.put(members[i].unnamed, absent(json, members[i].field));
             }
         }
         return struct;
     }
 
-    /** Reads a name and returns its field. Passes over the null of a field that the schema lacks, and returns null then. */
-    private static @Nullable Member find(JsonInput json, Plan plan, Place place) {
-        String name = json.name();
-        Field field = plan.schema.field(name);
-        if (field != null) {
-            return plan.members[field.index()];
+    /** Moves to the next name that the schema has, or returns null at the struct's end. Most come in the schema's order. */
+    private @Nullable Member nextMember(JsonParser json, Plan plan, int expected) throws IOException {
+        SerializableString name = expected < plan.members.length ? plan.members[expected].name : null;
+        if (name == null) {
+            json.nextToken();
+        } else if (json.nextFieldName(name)) {
+            return plan.members[expected];
         }
-        if (json.peek() != Token.NULL) {
-            place.moveTo(name);
-            throw place.refuse("is not in the schema: add it there, or remove it from the record");
+        for (; json.hasToken(JsonToken.FIELD_NAME); json.nextToken()) {
+            Field field = plan.schema.field(json.currentName());
+            if (field != null) {
+                return plan.members[field.index()];
+            }
+            if (json.nextToken() != JsonToken.VALUE_NULL) {
+                throw refuse(json, "is not in the schema: add it there, or remove it from the record");
+            }
         }
-        json.skipValue(place);
         return null;
     }
 
-    private @Nullable Object absent(Field field, Place place) {
+    private @Nullable Object absent(JsonParser json, Field field) {
         if (!allowsNull(field.schema())) {
-            throw place.refuse("lacks the required field " + field.name() + ": make it optional in the schema");
+            throw refuse(json, "lacks the required field " + field.name() + ": make it optional in the schema");
         }
         return defaults.forAbsent(field.schema());
     }
 
-    private static DataException mismatch(Token token, Plan plan, Place place) {
-        String found =
-                switch (token) {
-                    case OBJECT -> "an object";
-                    case ARRAY -> "an array";
-                    case STRING -> "a string";
-                    case BOOLEAN -> "a boolean";
-                    default -> "a number";
-                };
-        return place.refuse("is " + found + ", but its type is " + name(plan) + ": correct the record or its schema");
+    private JsonParser require(JsonParser json, Schema schema, JsonToken token) {
+        return require(json, schema, json.hasToken(token));
     }
 
-    private static String name(Plan plan) {
-        Schema schema = plan.schema;
+    private JsonParser require(JsonParser json, Schema schema, boolean fits) {
+        if (!fits) {
+            throw mismatch(json, schema);
+        }
+        return json;
+    }
+
+    private DataException mismatch(JsonParser json, Schema schema) {
+        String found =
+                switch (json.currentToken()) {
+                    case START_OBJECT -> "an object";
+                    case START_ARRAY -> "an array";
+                    case VALUE_STRING -> "a string";
+                    case VALUE_TRUE, VALUE_FALSE -> "a boolean";
+                    default -> "a number";
+                };
+        return refuse(json, "is " + found + ", but its type is " + name(schema) + ": correct the record or its schema");
+    }
+
+    private static String name(Schema schema) {
         return schema.type().getName() + (schema.name() == null ? "" : " (" + schema.name() + ")");
+    }
+
+    private DataException refuse(JsonParser json, String problem) {
+        return place.refuse(json.getParsingContext(), problem);
     }
 }

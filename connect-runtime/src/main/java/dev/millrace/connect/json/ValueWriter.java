@@ -1,10 +1,13 @@
 package dev.millrace.connect.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.millrace.connect.json.Plan.Kind;
 import dev.millrace.connect.json.Plan.Member;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Map;
@@ -14,113 +17,121 @@ import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.json.DecimalFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Writes Connect's data as Kafka's JSON converter does, and also large numbers without a schema. Thread-safe. */
 final class ValueWriter {
 
+    private final Place place;
     private final DecimalFormat decimalFormat;
     private final NullDefaults defaults;
 
-    ValueWriter(DecimalFormat decimalFormat, NullDefaults defaults) {
+    ValueWriter(Place place, DecimalFormat decimalFormat, NullDefaults defaults) {
+        this.place = place;
         this.decimalFormat = decimalFormat;
         this.defaults = defaults;
     }
 
-    void write(JsonOutput json, @Nullable Plan plan, @Nullable Object value, Place place) {
+    void write(JsonGenerator json, @Nullable Plan plan, @Nullable Object value) throws IOException {
         if (value == null) {
-            writeNull(json, plan, place);
+            writeNull(json, plan);
             return;
         }
         try {
-            switch (plan == null ? kindOf(value, place) : plan.kind) {
-                case BOOLEAN -> json.raw(((Boolean) value).toString());
-                case INT8 -> json.integer((Byte) value);
-                case INT16 -> json.integer((Short) value);
-                case INT32 -> json.integer((Integer) value);
-                case INT64 -> json.integer((Long) value);
-                case FLOAT32 -> floating(json, (Float) value);
-                case FLOAT64 -> floating(json, (Double) value);
-                case STRING -> json.string(((CharSequence) value).toString());
-                case BYTES -> json.base64(value instanceof ByteBuffer buffer ? content(buffer) : (byte[]) value);
-                case ARRAY -> array(json, plan == null ? null : plan.values, (Collection<?>) value, place);
-                case MAP -> map(json, plan, (Map<?, ?>) value, place);
-                case STRUCT -> struct(json, plan, (Struct) value, place);
-                case DECIMAL -> decimal(json, plan, value, place);
-                case DATE -> json.integer(days((Date) value, place));
-                case TIME -> json.integer(msOfDay((Date) value, place));
-                case TIMESTAMP -> json.integer(epochMs((Date) value));
+            switch (plan == null ? kindOf(json, value) : plan.kind) {
+                case BOOLEAN -> json.writeBoolean((Boolean) value);
+                case INT8 -> json.writeNumber(((Byte) value).intValue());
+                case INT16 -> json.writeNumber((Short) value);
+                case INT32 -> json.writeNumber((Integer) value);
+                case INT64 -> json.writeNumber((Long) value);
+                case FLOAT32 -> json.writeNumber((Float) value);
+                case FLOAT64 -> json.writeNumber((Double) value);
+                case STRING -> json.writeString(((CharSequence) value).toString());
+                case BYTES -> base64(json, value instanceof ByteBuffer buffer ? content(buffer) : (byte[]) value);
+                case ARRAY -> array(json, plan == null ? null : plan.values, (Collection<?>) value);
+                case MAP -> map(json, plan, (Map<?, ?>) value);
+                case STRUCT -> struct(json, plan, (Struct) value);
+                case DECIMAL -> decimal(json, plan, value);
+                case DATE -> json.writeNumber(days(json, (Date) value));
+                case TIME -> json.writeNumber(msOfDay(json, (Date) value));
+                case TIMESTAMP -> json.writeNumber(epochMs((Date) value));
             }
         } catch (ClassCastException e) {
             if (plan == null) {
                 throw e;
             }
             Schema schema = plan.schema;
-            throw place.refuse("is a " + value.getClass().getName() + ", but its type is "
-                    + Objects.requireNonNullElse(schema.name(), schema.type().getName())
-                    + ": correct the value or its schema");
+            throw refuse(
+                    json,
+                    "is a " + value.getClass().getName() + ", but its type is "
+                            + Objects.requireNonNullElse(
+                                    schema.name(), schema.type().getName())
+                            + ": correct the value or its schema");
         }
     }
 
-    private void writeNull(JsonOutput json, @Nullable Plan plan, Place place) {
-        Object replacement = plan == null ? null : defaults.forNull(plan.schema, place);
+    private void writeNull(JsonGenerator json, @Nullable Plan plan) throws IOException {
+        Object replacement = plan == null ? null : defaults.forNull(plan.schema, place, json.getOutputContext());
         if (replacement != null) {
-            write(json, plan, replacement, place);
+            write(json, plan, replacement);
         } else if (plan == null || plan.schema.isOptional()) {
-            json.raw("null");
+            json.writeNull();
         } else {
-            throw place.refuse("is null, but is required: make it optional in the schema");
+            throw refuse(json, "is null, but is required: make it optional in the schema");
         }
     }
 
-    private static Kind kindOf(Object value, Place place) {
+    private Kind kindOf(JsonGenerator json, Object value) {
         if (value instanceof BigDecimal || value instanceof BigInteger) {
             return Kind.DECIMAL;
         }
         Schema.Type type = ConnectSchema.schemaType(value.getClass());
         if (type == null) {
-            throw place.refuse("is a " + value.getClass().getName() + " without a schema: give it one");
+            throw refuse(json, "is a " + value.getClass().getName() + " without a schema: give it one");
         }
         return Kind.of(type);
     }
 
-    private static void floating(JsonOutput json, Number value) {
-        if (Double.isFinite(value.doubleValue())) {
-            json.raw(value.toString());
-        } else {
-            json.string(value.toString());
-        }
-    }
-
-    private void decimal(JsonOutput json, @Nullable Plan plan, Object value, Place place) {
+    private void decimal(JsonGenerator json, @Nullable Plan plan, Object value) throws IOException {
         if (plan == null) {
-            json.raw(value.toString());
+            json.writeNumber(value.toString());
             return;
         }
         BigDecimal decimal = (BigDecimal) value;
         if (decimalFormat == DecimalFormat.NUMERIC) {
-            json.raw(decimal.toString());
-        } else if (decimal.scale() == plan.scale(place)) {
-            json.base64(decimal.unscaledValue().toByteArray());
-        } else {
-            throw place.refuse("has the scale " + decimal.scale() + ", but its schema has " + plan.scale(place)
-                    + ": correct the value or its schema");
+            json.writeNumber(decimal);
+            return;
         }
+        int scale = plan.scale(place, json.getOutputContext());
+        if (decimal.scale() != scale) {
+            throw refuse(
+                    json,
+                    "has the scale " + decimal.scale() + ", but its schema has " + scale
+                            + ": correct the value or its schema");
+        }
+        base64(json, decimal.unscaledValue().toByteArray());
     }
 
-    private static int days(Date date, Place place) {
+    /** Java's encoder is faster than Jackson's. */
+    private static void base64(JsonGenerator json, byte[] value) throws IOException {
+        byte[] text = Base64.getEncoder().encode(value);
+        json.writeRawUTF8String(text, 0, text.length);
+    }
+
+    private int days(JsonGenerator json, Date date) {
         long days = epochMs(date) / Plan.DAY_MS;
         if ((int) days * Plan.DAY_MS != epochMs(date)) {
-            throw place.refuse("is a Date with a time of day in UTC, or beyond 32 bits of days: make it a Timestamp");
+            throw refuse(json, "is a Date with a time of day in UTC, or beyond 32 bits of days: make it a Timestamp");
         }
         return (int) days;
     }
 
-    private static long msOfDay(Date time, Place place) {
+    private long msOfDay(JsonGenerator json, Date time) {
         long ms = epochMs(time);
         if (ms < 0 || ms > Plan.DAY_MS) {
-            throw place.refuse("is a Time with another date than 1970-01-01 in UTC: make it a Timestamp");
+            throw refuse(json, "is a Time with another date than 1970-01-01 in UTC: make it a Timestamp");
         }
         return ms;
     }
@@ -136,34 +147,29 @@ final class ValueWriter {
                 buffer.position() == buffer.capacity() ? buffer.duplicate().rewind() : buffer);
     }
 
-    private void array(JsonOutput json, @Nullable Plan items, Collection<?> values, Place place) {
-        Place inner = place.enter();
-        json.symbol('[');
+    private void array(JsonGenerator json, @Nullable Plan items, Collection<?> values) throws IOException {
+        json.writeStartArray();
         for (Object value : values) {
-            write(json, items, value, inner);
-            json.symbol(',');
+            write(json, items, value);
         }
-        json.close(']');
+        json.writeEndArray();
     }
 
-    private void map(JsonOutput json, @Nullable Plan plan, Map<?, ?> map, Place place) {
+    private void map(JsonGenerator json, @Nullable Plan plan, Map<?, ?> map) throws IOException {
         Plan keys = plan == null ? null : plan.keys;
         Plan values = plan == null ? null : plan.values;
         if (keys == null ? hasStringKeys(map) : keys.schema.type() == Schema.Type.STRING) {
-            object(json, values, map, place);
+            object(json, values, map);
             return;
         }
-        Place inner = place.enter();
-        json.symbol('[');
+        json.writeStartArray();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            Place pair = inner.enter();
-            json.symbol('[');
-            write(json, keys, entry.getKey(), pair);
-            json.symbol(',');
-            write(json, values, entry.getValue(), pair);
-            json.raw("],");
+            json.writeStartArray();
+            write(json, keys, entry.getKey());
+            write(json, values, entry.getValue());
+            json.writeEndArray();
         }
-        json.close(']');
+        json.writeEndArray();
     }
 
     private static boolean hasStringKeys(Map<?, ?> map) {
@@ -175,38 +181,39 @@ final class ValueWriter {
         return true;
     }
 
-    private void object(JsonOutput json, @Nullable Plan values, Map<?, ?> map, Place place) {
-        Place inner = place.enter();
-        json.symbol('{');
+    private void object(JsonGenerator json, @Nullable Plan values, Map<?, ?> map) throws IOException {
+        json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             if (!(entry.getKey() instanceof CharSequence key)) {
-                throw place.refuse("has a key that is null or no string: remove the entry");
+                throw place.refuse(
+                        json.getOutputContext().getParent(), "has a key that is null or no string: remove the entry");
             }
-            String name = key.toString();
-            inner.moveTo(name);
-            json.string(name);
-            json.symbol(':');
-            write(json, values, entry.getValue(), inner);
-            json.symbol(',');
+            json.writeFieldName(key.toString());
+            write(json, values, entry.getValue());
         }
-        json.close('}');
+        json.writeEndObject();
     }
 
-    private void struct(JsonOutput json, @Nullable Plan plan, Struct struct, Place place) {
+    private void struct(JsonGenerator json, @Nullable Plan plan, Struct struct) throws IOException {
         if (plan == null || !plan.isFor(struct.schema())) {
-            throw place.refuse("is a struct of another schema than the record declares: use the same for both");
+            throw refuse(json, "is a struct of another schema than the record declares: use the same for both");
         }
-        Place inner = place.enter();
-        json.symbol('{');
+        json.writeStartObject();
         for (Member member : plan.members) {
             Field field = member.field;
-            inner.moveTo(field.name());
-            json.raw(member.label);
+            if (member.name != null) {
+                json.writeFieldName(member.name);
+            } else {
+                json.writeFieldName(field.name());
+            }
             // Only the slower lookup by name tells a null from the default.
             boolean hasDefault = field.schema().defaultValue() != null;
-            write(json, member.plan, hasDefault ? struct.getWithoutDefault(field.name()) : struct.get(field), inner);
-            json.symbol(',');
+            write(json, member.plan, hasDefault ? struct.getWithoutDefault(field.name()) : struct.get(field));
         }
-        json.close('}');
+        json.writeEndObject();
+    }
+
+    private DataException refuse(JsonGenerator json, String problem) {
+        return place.refuse(json.getOutputContext(), problem);
     }
 }

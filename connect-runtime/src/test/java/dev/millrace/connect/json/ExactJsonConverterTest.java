@@ -78,7 +78,7 @@ class ExactJsonConverterTest {
             all.append((char) unit);
         }
         String text = all.toString();
-        String name = "\"\n/\u007fë€😀\ud800";
+        String name = "\"\n/\u007fë€😀";
         Schema schema = SchemaBuilder.struct()
                 .field(name, SchemaBuilder.string().defaultValue(name).build())
                 .build();
@@ -88,6 +88,35 @@ class ExactJsonConverterTest {
 
         assertThat(written).isEqualTo(kafkas.fromConnectData("t", schema, struct));
         assertThat(enveloped.toConnectData("t", written).value()).isEqualTo(struct);
+    }
+
+    @Test
+    void writes_each_character_of_a_name_as_kafkas_converter_does() {
+        var kafkas = new JsonConverter();
+        kafkas.configure(Map.of(), false);
+        SchemaBuilder row = SchemaBuilder.struct();
+        for (int unit = 0; unit <= Character.MAX_VALUE; unit += unit < 0x100 ? 1 : 97) {
+            row.field("a" + (char) unit, Schema.OPTIONAL_INT8_SCHEMA);
+        }
+        Schema schema = row.build();
+
+        assertThat(write(enveloped, schema, new Struct(schema))).isEqualTo(write(kafkas, schema, new Struct(schema)));
+    }
+
+    @Test
+    void writes_half_a_character_in_a_name_and_refuses_to_read_it_as_kafkas_converter_does() {
+        var kafkas = new JsonConverter();
+        kafkas.configure(Map.of(), false);
+        String name = "😀\ud800";
+        Schema schema = SchemaBuilder.struct()
+                .field(name, SchemaBuilder.string().defaultValue(name).build())
+                .build();
+
+        byte[] written = enveloped.fromConnectData("t", schema, new Struct(schema));
+
+        assertThat(written).isEqualTo(kafkas.fromConnectData("t", schema, new Struct(schema)));
+        assertThatThrownBy(() -> kafkas.toConnectData("t", written)).isInstanceOf(DataException.class);
+        assertThatThrownBy(() -> enveloped.toConnectData("t", written)).hasMessageStartingWith("The value is not JSON");
     }
 
     @ParameterizedTest

@@ -118,6 +118,50 @@ class KnownSchemasTest {
                 .isSameAs(first);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "-1.5e3", "true", "null", "'a:\\'}'", "[1,{}]", "{'schema':{'payload':1}}"})
+    void the_payload_is_found_in_each_layout(String payload) {
+        String usual = "{'schema':null,'payload':%s}";
+        String expected =
+                firstOutcome(usual.formatted(payload).replace('\'', '"').getBytes(UTF_8));
+        assertThat(expected).doesNotStartWith("refused");
+        for (String layout : List.of(
+                usual,
+                "{'schema': null, 'payload': %s }",
+                " {\n'schema' : null ,\n'payload' :\n%s\n}\n",
+                "{'payload':%s,'schema':null}",
+                "{ 'payload' : %s , 'schema' : null }")) {
+            byte[] record = layout.formatted(payload).replace('\'', '"').getBytes(UTF_8);
+
+            assertThat(List.of(outcome(converter, record), outcome(converter, record)))
+                    .as(layout)
+                    .containsOnly(expected);
+        }
+    }
+
+    @Test
+    void a_schema_after_its_payload_is_known_but_is_no_prefix() {
+        String suffix = ",\"schema\":{\"type\":\"int8\"}}";
+        Schema first = converter
+                .toConnectData("t", ("{\"payload\":1" + suffix).getBytes(UTF_8))
+                .schema();
+
+        assertThat(converter
+                        .toConnectData("t", ("{\"payload\":22" + suffix).getBytes(UTF_8))
+                        .schema())
+                .isSameAs(first);
+        assertThat(outcome(converter, (suffix + "1}").getBytes(UTF_8))).contains("is not JSON");
+    }
+
+    @Test
+    void the_envelope_counts_as_a_level_of_nesting() {
+        IntFunction<byte[]> nested = depth ->
+                ("{\"schema\":null,\"payload\":" + "[".repeat(depth) + "]".repeat(depth) + "}").getBytes(UTF_8);
+
+        assertThat(outcome(converter, nested.apply(999))).isEqualTo(new String(nested.apply(999), UTF_8));
+        assertThat(outcome(converter, nested.apply(1_000))).contains("exceeds a limit");
+    }
+
     @Test
     void fields_may_come_in_any_order() {
         String schema = "{'schema':{'type':'struct','fields':[{'type':'int8','field':'a'},{'type':'int8','field':'ab'},"
@@ -197,7 +241,7 @@ class KnownSchemasTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, ReadSchemas.BYTES_MAX / 2})
+    @ValueSource(ints = {10, Envelopes.BYTES_MAX / 2})
     void read_schemas_are_bounded_in_number_and_bytes(int docBytes) {
         JsonConverter bounded = configured(new ExactJsonConverter(), docBytes == 10 ? 2 : 1_000);
         IntFunction<Schema> read = version -> bounded.toConnectData(
