@@ -34,6 +34,16 @@ final class PluginClassLoader extends ExitGuardClassLoader {
         return location;
     }
 
+    /** Returns a loader of the same classes that lists only this location's resources, without a search of the class path. */
+    ClassLoader withOwnResources() {
+        return new ClassLoader(this) {
+            @Override
+            public Enumeration<URL> getResources(String name) throws IOException {
+                return PluginClassLoader.this.findResources(name);
+            }
+        };
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {

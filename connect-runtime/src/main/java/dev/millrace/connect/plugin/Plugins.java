@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
@@ -119,8 +121,9 @@ public final class Plugins implements Closeable {
 
     private Set<String> addServices(ClassLoader loader) {
         Set<String> added = new HashSet<>();
+        ClassLoader services = loader instanceof PluginClassLoader isolated ? isolated.withOwnResources() : loader;
         for (PluginType type : PluginType.values()) {
-            var providers = ServiceLoader.load(type.base(), loader).stream().iterator();
+            var providers = ServiceLoader.load(type.base(), services).stream().iterator();
             int errors = 0;
             while (errors < SERVICE_ERRORS_MAX) {
                 try {
@@ -249,13 +252,14 @@ public final class Plugins implements Closeable {
      * @throws PluginNotFoundException when there is no such plugin of these types
      */
     public Plugin find(List<PluginType> types, String name, String setting) {
-        for (PluginType type : types) {
-            Plugin plugin = find(type, name);
-            if (plugin != null) {
-                return plugin;
-            }
-        }
-        throw new PluginNotFoundException(notFound(types, name, setting));
+        // The class path is last: a search there looks into each of its archives.
+        return first(types, type -> discovered(type, name.strip()))
+                .or(() -> first(types, type -> onClassPath(type, name.strip())))
+                .orElseThrow(() -> new PluginNotFoundException(notFound(types, name, setting)));
+    }
+
+    private static Optional<Plugin> first(List<PluginType> types, Function<PluginType, @Nullable Plugin> search) {
+        return types.stream().map(search).filter(Objects::nonNull).findFirst();
     }
 
     public Plugin find(PluginType type, String name, String setting) {
@@ -272,16 +276,18 @@ public final class Plugins implements Closeable {
     /** Returns the plugin for a class name or alias; null if there is none. */
     public @Nullable Plugin find(PluginType type, String typed) {
         String name = typed.strip();
+        Plugin plugin = discovered(type, name);
+        return plugin != null ? plugin : onClassPath(type, name);
+    }
+
+    private @Nullable Plugin discovered(PluginType type, String name) {
         Map<String, Plugin> plugins = Objects.requireNonNull(byClassName.get(type));
         Plugin plugin = plugins.get(name);
         if (plugin == null) {
             plugin = plugins.get(
                     Objects.requireNonNull(classNameByAlias.get(type)).getOrDefault(name, ""));
         }
-        if (plugin == null) {
-            plugin = plugins.get(KafkaPluginReplacements.of(name));
-        }
-        return plugin != null ? plugin : onClassPath(type, name);
+        return plugin != null ? plugin : plugins.get(KafkaPluginReplacements.of(name));
     }
 
     /** Finds a plugin on the class path by its class name. As in Kafka Connect, it needs no service file. */
