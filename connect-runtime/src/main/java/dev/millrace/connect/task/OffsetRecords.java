@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,7 +91,16 @@ public final class OffsetRecords {
 
     /** Returns the partition as {@link #readKey} would return it. */
     public Partition normalise(String connector, Map<String, ?> partition) {
+        if (isAllText(partition)) { // JSON does not change it, and a source may ask for thousands at its start.
+            return new Partition(connector, new HashMap<>(partition));
+        }
         return readKey(key(connector, partition))
                 .orElseThrow(() -> new ConnectException("Source partition " + partition + " cannot be read back"));
+    }
+
+    private static boolean isAllText(@Nullable Map<?, ?> partition) {
+        return partition != null
+                && partition.entrySet().stream()
+                        .allMatch(entry -> entry.getKey() instanceof String && entry.getValue() instanceof String);
     }
 }

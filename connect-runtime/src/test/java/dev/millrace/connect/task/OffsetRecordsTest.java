@@ -59,6 +59,13 @@ class OffsetRecordsTest {
     }
 
     @Test
+    void normalises_text_as_it_is_read_back() {
+        Map<String, String> partition = Map.of("Größe", "a\"\0\uD83D\uDE00", "", "half \uD83D");
+
+        assertThat(records.readKey(records.key("c", partition))).contains(records.normalise("c", partition));
+    }
+
+    @Test
     void refuses_what_json_cannot_hold() {
         assertThatThrownBy(() -> records.value("orders", Map.of("position", new Object())))
                 .isInstanceOf(ConnectException.class)
