@@ -3,6 +3,7 @@ package dev.millrace.server.run;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -15,6 +16,8 @@ final class PendingServer implements AutoCloseable {
     PendingServer(ServerConfig config) {
         assembled = CompletableFuture.supplyAsync(
                 () -> MillraceServer.assemble(config), work -> new Thread(work, "millrace-assembly").start());
+        // The HTTP server and Kafka's clients register with it, and its creation takes a tenth of a second.
+        new Thread(ManagementFactory::getPlatformMBeanServer, "millrace-jmx").start();
     }
 
     /**

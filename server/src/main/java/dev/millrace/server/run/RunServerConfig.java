@@ -15,6 +15,9 @@ final class RunServerConfig {
     /** Short, so that a killed and restarted run does not wait long for its former members. */
     private static final int SESSION_TIMEOUT_MS = 6_000;
 
+    /** A client pauses this long whenever it has looked up a coordinator. Kafka's default is 100. */
+    private static final int OWN_BROKER_RETRY_BACKOFF_MS = 10;
+
     private RunServerConfig() {}
 
     /**
@@ -53,6 +56,7 @@ final class RunServerConfig {
             // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
+            settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
         } else {
             settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? "schemas" : "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
