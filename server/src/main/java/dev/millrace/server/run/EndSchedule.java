@@ -14,7 +14,7 @@ final class EndSchedule {
     static final long PAUSE_MS_MAX = 200;
 
     /** The pause between two looks is this fraction of the time for which no part has read a record. */
-    private static final int PAUSES_PER_STANDSTILL = 4;
+    private static final int PAUSES_PER_STANDSTILL = 16;
 
     private final Standstill parts = new Standstill();
     private final Standstill sources = new Standstill();
@@ -38,8 +38,12 @@ final class EndSchedule {
         }
     }
 
-    /** Notes the parts' counts, and returns whether to look for the end now. */
-    boolean isDue(List<Account> accounts, long nowMs) {
+    /**
+     * Notes the parts' counts, and returns whether to look for the end now.
+     *
+     * @param busy whether a part seems to work on records; that delays a look, and can't prevent it
+     */
+    boolean isDue(List<Account> accounts, boolean busy, long nowMs) {
         boolean quietBefore = sourcesAreQuiet(lookedAtMs);
         sources.continues(
                 accounts.stream()
@@ -50,7 +54,11 @@ final class EndSchedule {
         if (!parts.continues(accounts.stream().map(Account::read).toList(), nowMs)) {
             return false;
         }
-        long pauseMs = Math.min(PAUSE_MS_MAX, (nowMs - parts.sinceMs) / PAUSES_PER_STANDSTILL);
+        long standstillMs = nowMs - parts.sinceMs;
+        if (busy && standstillMs < PAUSE_MS_MAX) {
+            return false;
+        }
+        long pauseMs = busy ? PAUSE_MS_MAX : Math.min(PAUSE_MS_MAX, standstillMs / PAUSES_PER_STANDSTILL);
         boolean due = Math.abs(nowMs - lookedAtMs) >= pauseMs || (!quietBefore && sourcesAreQuiet(nowMs));
         if (due) {
             lookedAtMs = nowMs;

@@ -33,6 +33,9 @@ final class JobHost {
     /** The time in which a job finds topics that other parts of the run create. */
     private static final int METADATA_AGE_MS_MAX = 3_000;
 
+    /** A job notices a request to commit or to stop only between two polls. */
+    private static final int FINITE_POLL_MS = 20;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /** The serde keeps the schemas of this URL in memory. */
@@ -40,8 +43,11 @@ final class JobHost {
 
     private final String pipeline;
     private final URLClassLoader classes;
+    private final boolean finite;
 
-    JobHost(String pipeline, URLClassLoader classes) {
+    /** @param finite whether the run ends by itself */
+    JobHost(String pipeline, URLClassLoader classes, boolean finite) {
+        this.finite = finite;
         this.pipeline = pipeline;
         this.classes = classes;
     }
@@ -148,6 +154,9 @@ final class JobHost {
         config.put("consumer.session.timeout.ms", SESSION_TIMEOUT_MS);
         config.put("consumer.heartbeat.interval.ms", SESSION_TIMEOUT_MS / 3);
         config.put("metadata.max.age.ms", METADATA_AGE_MS_MAX);
+        if (finite) {
+            config.put("poll.ms", FINITE_POLL_MS);
+        }
         config.putAll(job.config());
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, applicationId(name, job));
         config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);

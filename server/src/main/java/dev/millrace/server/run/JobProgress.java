@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param consumed the records that it has polled
  * @param threads its members in its group
+ * @param busy whether a thread does anything but wait for records
  * @param failure the error that has ended the job, or null
  */
 record JobProgress(
@@ -14,4 +15,5 @@ record JobProgress(
         JobTopics topics,
         long consumed,
         int threads,
+        boolean busy,
         @Nullable Throwable failure) {}

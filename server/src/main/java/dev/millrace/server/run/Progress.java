@@ -59,6 +59,13 @@ record Progress(Pipeline pipeline, WorkerProgress worker, List<JobProgress> jobs
                 && worker.sourcesAreIdle();
     }
 
+    /** Returns whether a job or sink seems to work on records. Its counts may stand still meanwhile. */
+    boolean isBusy() {
+        return jobs.stream().anyMatch(JobProgress::busy)
+                || worker.sinks().stream()
+                        .anyMatch(task -> task.consumed() > task.put() + task.skipped() + task.failed());
+    }
+
     Optional<WorkerProgress.Connector> connector(String name) {
         return worker.connectors().stream()
                 .filter(connector -> connector.name().equals(name))

@@ -96,7 +96,7 @@ final class RunWatch {
             end.notYet();
             return Optional.empty();
         }
-        if (!schedule.isDue(progress.accounts(), nowMs)) {
+        if (!schedule.isDue(progress.accounts(), progress.isBusy(), nowMs)) {
             return Optional.empty();
         }
         commitJobs.run();

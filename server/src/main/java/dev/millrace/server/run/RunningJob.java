@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
 import dev.millrace.streams.runtime.StreamThread;
+import java.util.List;
 
 /** A streams job that runs in this process. */
 final class RunningJob {
@@ -43,8 +44,9 @@ final class RunningJob {
                 metrics.droppedLate() + metrics.droppedInvalid(),
                 metrics.failed(),
                 warnings.lines());
-        return new JobProgress(
-                account, topics, metrics.consumed(), application.threads().size(), application.failure());
+        List<StreamThread> threads = application.threads();
+        boolean busy = !threads.stream().allMatch(StreamThread::waitsForRecords);
+        return new JobProgress(account, topics, metrics.consumed(), threads.size(), busy, application.failure());
     }
 
     /** Has the job commit soon, whatever its interval. */

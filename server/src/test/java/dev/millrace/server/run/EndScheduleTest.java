@@ -11,11 +11,14 @@ class EndScheduleTest {
 
     private final EndSchedule schedule = new EndSchedule();
 
+    private boolean busy;
+
     private boolean isDue(long readBySource, long readBySink, long nowMs) {
         return schedule.isDue(
                 List.of(
                         new Account("source", Account.Kind.SOURCE, readBySource, readBySource, 0, 0, List.of()),
                         new Account("sink", Account.Kind.SINK, readBySink, readBySink, 0, 0, List.of())),
+                busy,
                 nowMs);
     }
 
@@ -25,6 +28,25 @@ class EndScheduleTest {
         assertThat(isDue(9, 9, 1_020)).isFalse();
         assertThat(isDue(9, 9, 1_040)).isTrue();
         assertThat(isDue(9, 9, 1_060)).isTrue();
+    }
+
+    @Test
+    void looks_as_soon_as_a_busy_part_is_done() {
+        busy = true;
+        isDue(9, 9, 1_000);
+        assertThat(isDue(9, 9, 1_020)).isFalse();
+        busy = false;
+        assertThat(isDue(9, 9, 1_040)).isTrue();
+    }
+
+    @Test
+    void looks_at_the_slowest_pace_while_a_part_stays_busy() {
+        busy = true;
+        isDue(9, 9, 1_000);
+        assertThat(isDue(9, 9, 1_000 + PAUSE_MS_MAX - 1)).isFalse();
+        assertThat(isDue(9, 9, 1_000 + PAUSE_MS_MAX)).isTrue();
+        assertThat(isDue(9, 9, 1_000 + 2 * PAUSE_MS_MAX - 1)).isFalse();
+        assertThat(isDue(9, 9, 1_000 + 2 * PAUSE_MS_MAX)).isTrue();
     }
 
     @Test

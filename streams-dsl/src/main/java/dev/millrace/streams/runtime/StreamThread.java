@@ -100,6 +100,7 @@ public final class StreamThread implements Runnable {
     private boolean workLeft;
     private long polledAtMs;
     private volatile boolean leavesForGood;
+    private volatile boolean waitsForRecords;
     private volatile ThreadStatus status = ThreadStatus.NEW;
 
     /**
@@ -158,6 +159,11 @@ public final class StreamThread implements Runnable {
 
     public ThreadStatus status() {
         return status;
+    }
+
+    /** Returns whether the thread polls and has no other work. Any thread. */
+    public boolean waitsForRecords() {
+        return waitsForRecords;
     }
 
     /** Has the thread commit after its next poll. Returns at once. Any thread. */
@@ -282,10 +288,13 @@ public final class StreamThread implements Runnable {
         }
         tasks.resumeDrained();
         ConsumerRecords<byte[], byte[]> polled = ConsumerRecords.empty();
+        waitsForRecords = !workLeft && changelogs.idle();
         try {
             polled = consumer.poll(Duration.ofMillis(waitMs));
         } catch (InvalidOffsetException e) {
             offsetReset.apply(e);
+        } finally {
+            waitsForRecords = false;
         }
         polledAtMs = clock.nowMs();
         RuntimeException failed = failedInRebalance;
