@@ -19,7 +19,8 @@ import java.util.Set;
 /** Runs a small pipeline of files, a job and tables, which loads the classes that most runs need. */
 final class WarmUpPipeline {
 
-    private static final int ROWS = 200;
+    /** Enough for the JVM to compile the code that runs for each record, and so to note it in the archive. */
+    private static final int ROWS = 3_000;
 
     /** The JVM verifies the classes for its archive at its exit. Their loaders must be alive and open then. */
     private static final List<PipelineRun> KEPT_OPEN = new ArrayList<>();
@@ -52,7 +53,13 @@ final class WarmUpPipeline {
         List<String> rows = new ArrayList<>(List.of("id,customer,items,amount,ordered_at"));
         for (int id = 0; id < ROWS; id++) {
             rows.add(String.format(
-                    Locale.ROOT, "%d,\"Müller, %d\",%d,%d.50,2026-01-01T12:%02d:00Z", id, id % 7, id % 3, id, id % 60));
+                    Locale.ROOT,
+                    "%d,\"Müller, %d\",%d,%d.50,2026-01-01T12:%02d:00Z",
+                    id,
+                    id % 700,
+                    id % 3,
+                    id,
+                    id % 60));
         }
         rows.add("a row,that is too short");
         return rows;
