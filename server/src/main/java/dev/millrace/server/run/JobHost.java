@@ -36,6 +36,9 @@ final class JobHost {
     /** A job notices a request to commit or to stop only between two polls. */
     private static final int FINITE_POLL_MS = 20;
 
+    /** A transaction costs requests for each partition that a job writes. A longer one would keep the sinks waiting. */
+    private static final int FINITE_TRANSACTION_MS = 400;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /** The serde keeps the schemas of this URL in memory. */
@@ -156,6 +159,9 @@ final class JobHost {
         config.put("metadata.max.age.ms", METADATA_AGE_MS_MAX);
         if (finite) {
             config.put("poll.ms", FINITE_POLL_MS);
+            if (StreamsConfig.EXACTLY_ONCE_V2.equals(job.config().get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
+                config.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, FINITE_TRANSACTION_MS);
+            }
         }
         config.putAll(job.config());
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, applicationId(name, job));
