@@ -308,20 +308,22 @@ public final class Plugins implements Closeable {
         Set<String> known = types.stream()
                 .flatMap(type -> Objects.requireNonNull(classNameByAlias.get(type)).keySet().stream())
                 .collect(Collectors.toSet());
-        known.addAll(types.stream()
+        List<String> classNames = types.stream()
                 .flatMap(type -> Objects.requireNonNull(byClassName.get(type)).keySet().stream())
-                .toList());
-        String hint = NearestName.of(name, known)
-                .or(() -> NearestName.of(name.substring(name.lastIndexOf('.') + 1), known))
-                .map(near -> "; did you mean \"" + near + "\"?")
-                .orElseGet(() -> known.isEmpty()
-                        ? "; add its jars to one of these folders"
-                        : "; there are: "
-                                + types.stream()
-                                        .flatMap(
-                                                type -> Objects.requireNonNull(byClassName.get(type)).keySet().stream())
-                                        .sorted()
-                                        .collect(Collectors.joining(", ")));
+                .sorted()
+                .toList();
+        known.addAll(classNames);
+        String simpleName = name.substring(name.lastIndexOf('.') + 1);
+        boolean qualified = !simpleName.equals(name);
+        // Names of classes differ in few letters: two edits turn S3SinkConnector into CsvSinkConnector.
+        Optional<String> near = qualified
+                ? NearestName.within(2, name, known).or(() -> NearestName.within(1, simpleName, known))
+                : NearestName.of(name, known);
+        String hint = near.map(meant -> "; did you mean \"" + meant + "\"?")
+                .orElse(
+                        qualified || known.isEmpty()
+                                ? "; add its jars to one of these folders"
+                                : "; there are: " + String.join(", ", classNames));
         return "No " + titles + " is called \"" + name + "\"" + (setting.isEmpty() ? "" : " (setting " + setting + ")")
                 + ": looked on the class path and in plugin.path " + pluginPath + hint;
     }

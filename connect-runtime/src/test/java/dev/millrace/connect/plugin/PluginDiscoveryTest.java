@@ -137,6 +137,13 @@ class PluginDiscoveryTest {
         }
 
         @Test
+        void are_not_suggested_for_another_class_of_their_package() {
+            String other = MemorySinkConnector.class.getName().replace("Memory", "Mongo");
+            assertThatThrownBy(() -> discover("service_load").find(CONNECTORS, other, "connector.class"))
+                    .hasMessageEndingWith("add its jars to one of these folders");
+        }
+
+        @Test
         void are_listed_when_nothing_is_near() {
             assertThatThrownBy(() -> discover("service_load").find(CONNECTORS, "Zzz", "connector.class"))
                     .hasMessageContaining("there are: ")
