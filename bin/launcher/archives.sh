@@ -20,7 +20,7 @@ train() {
   # compile what was hot in the training.
   if [ "$1" = run ]; then
     OPTIONS+=(-XX:TieredStopAtLevel=2 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
-              -XX:Tier3CompileThreshold=2000 -XX:Tier0InvokeNotifyFreqLog=7)
+              -XX:Tier3CompileThreshold=2000)
   fi
   exec "$JAVA" "${OPTIONS[@]}" "-XX:ErrorFile=$folder/crash" -XX:-CreateCoredumpOnCrash "$make" \
     dev.millrace.server.Main warm-up ${arguments[@]+"${arguments[@]}"} "$folder/data" >"$folder/output" 2>&1
