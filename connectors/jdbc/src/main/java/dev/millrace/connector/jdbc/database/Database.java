@@ -16,6 +16,7 @@ import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.NoTemplateEngine;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +50,7 @@ public final class Database implements AutoCloseable {
         this.limits = config.dialect().limitTransaction(idleTimeoutMs);
         this.jdbi = Jdbi.create(connection);
         jdbi.getConfig(SqlStatements.class).setSqlParser(new PositionalSql());
+        jdbi.setTemplateEngine(new NoTemplateEngine()); // The default loads a lexer, and takes <name> for a variable.
     }
 
     /**
