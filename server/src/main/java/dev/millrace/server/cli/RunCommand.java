@@ -13,12 +13,16 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace run}: runs a pipeline. */
 final class RunCommand implements Command {
+
+    private static final long SUMMARY_WAIT_S = 5;
 
     @Override
     public String name() {
@@ -83,13 +87,27 @@ final class RunCommand implements Command {
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
         boolean json = invocation.wantsJson();
-        PrintWriter out = invocation.out();
-        RunReport report;
+        var printed = new CompletableFuture<Void>();
         try (var run = new PipelineRun(
-                options(invocation), json ? invocation.err() : out, !json && Boolean.getBoolean("millrace.terminal"))) {
-            StopHook.add(run::stop);
-            report = run.run();
+                options(invocation),
+                json ? invocation.err() : invocation.out(),
+                !json && Boolean.getBoolean("millrace.terminal"))) {
+            StopHook.add(() -> {
+                run.stop();
+                // The process ends with its last hook.
+                printed.completeOnTimeout(null, SUMMARY_WAIT_S, TimeUnit.SECONDS)
+                        .join();
+            });
+            RunReport report = run.run();
+            print(report, json, invocation);
+            return report.failed() ? 1 : 0;
+        } finally {
+            printed.complete(null);
         }
+    }
+
+    private static void print(RunReport report, boolean json, Invocation invocation) throws JsonProcessingException {
+        PrintWriter out = invocation.out();
         if (json) {
             // JSON leaves some control characters unescaped. Their escapes are valid JSON too.
             out.println(TerminalText.line(new ObjectMapper().writeValueAsString(report)));
@@ -98,7 +116,6 @@ final class RunCommand implements Command {
         }
         out.flush();
         report.errors().forEach(error -> ErrorLine.print(invocation.err(), new UserError(error)));
-        return report.failed() ? 1 : 0;
     }
 
     private static RunOptions options(Invocation invocation) throws UsageException {
