@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs transformations and converters under the error policy: retries operations that can be retried, and skips failed
- * records if the policy tolerates them. A converter's outage is waited out, unless the policy limits retries.
+ * records if the policy tolerates them. A converter's outage is retried under any policy, and skips no record.
  * Task's thread only, except {@link #giveUp}.
  */
 public final class ErrorHandler {
@@ -25,6 +25,9 @@ public final class ErrorHandler {
 
     /** Limits how long a task stands still after its converter's service has returned. */
     private static final long OUTAGE_DELAY_MS_MAX = 5_000;
+
+    /** The wait for a converter's service if the policy has no retries. A wrong address must end a run; a worker restarts the task. */
+    private static final long OUTAGE_TIMEOUT_MS = 30_000;
 
     /** The number of reports under way before the next one waits. */
     private static final int REPORTS_UNDER_WAY_MAX = 1_000;
@@ -86,7 +89,7 @@ public final class ErrorHandler {
             Failures.throwIfOutOfMemory(last);
             boolean isOutage = Outages.ofConverter(stage, last);
             long delayMs = delayMs(tries, isOutage);
-            long timeoutMs = isOutage && policy.retryTimeoutMs() == 0 ? -1 : policy.retryTimeoutMs();
+            long timeoutMs = isOutage && policy.retryTimeoutMs() == 0 ? OUTAGE_TIMEOUT_MS : policy.retryTimeoutMs();
             if (timeoutMs >= 0 && clock.nowMs() + delayMs > startedMs + timeoutMs) {
                 throw giveUpOrFail(stage, executing, last);
             }

@@ -77,12 +77,23 @@ class ErrorHandlerTest {
 
     @Test
     void waits_out_the_outage_of_a_converter_and_shows_why() throws RecordSkippedException {
-        failures.addAll(Collections.nCopies(100, OUTAGE));
+        failures.addAll(Collections.nCopies(8, OUTAGE));
 
         assertThat(convert(handler(Map.of("errors.tolerance", "all")))).isEqualTo("X");
-        assertThat(clock.pauses).hasSize(100).startsWith(300L, 600L).endsWith(5_000L);
+        assertThat(clock.pauses).hasSize(8).startsWith(300L, 600L).endsWith(5_000L);
         assertThat(counters.lastError()).isEqualTo("the registry is unavailable");
         assertThat(counters.failed()).isZero();
+    }
+
+    @Test
+    void fails_after_half_a_minute_of_a_converters_outage_unless_it_retries_for_ever() throws RecordSkippedException {
+        failures.addAll(Collections.nCopies(100, OUTAGE));
+
+        assertThatThrownBy(() -> convert(handler(Map.of("errors.tolerance", "all"))))
+                .isExactlyInstanceOf(ConnectException.class)
+                .hasMessage("the registry is unavailable");
+        assertThat(failures).hasSize(90);
+        assertThat(convert(handler(Map.of("errors.retry.timeout", "-1")))).isEqualTo("X");
     }
 
     @Test
