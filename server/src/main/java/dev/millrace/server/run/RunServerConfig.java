@@ -18,6 +18,9 @@ final class RunServerConfig {
     /** A client pauses this long whenever it has looked up a coordinator. Kafka's default is 100. */
     private static final int OWN_BROKER_RETRY_BACKOFF_MS = 10;
 
+    /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
+    private static final int FINITE_FETCH_WAIT_MS = 100;
+
     private RunServerConfig() {}
 
     /**
@@ -57,6 +60,9 @@ final class RunServerConfig {
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
+            if (part.whole().finite()) {
+                settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
+            }
         } else {
             settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? "schemas" : "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
