@@ -51,6 +51,12 @@ public final class Clients {
     /** A commit sends the open batches, and committed readers see nothing before. Until then, batches can fill. */
     private static final int TRANSACTION_LINGER_MS = 100;
 
+    /** A request costs as much as 100 KB of its records. Commits keep the buffer small, unless the partitions are many. */
+    private static final int TRANSACTION_BATCH_BYTES = 2 * BATCH_BYTES;
+
+    /** Also lasts for 256 partitions. */
+    private static final long TRANSACTION_BUFFER_BYTES = 256L * TRANSACTION_BATCH_BYTES;
+
     /** Lets the system size a socket's buffer. Kafka's fixed sizes split a batch or a fetch into many reads and writes. */
     private static final int SYSTEM_BUFFER = -1;
 
@@ -244,6 +250,8 @@ public final class Clients {
     Map<String, Object> transactionalProducerSettings(Owner owner, int transactionTimeoutMs) {
         Map<String, Object> standard = new HashMap<>(compression(owner));
         standard.put(ProducerConfig.LINGER_MS_CONFIG, TRANSACTION_LINGER_MS);
+        standard.put(ProducerConfig.BATCH_SIZE_CONFIG, TRANSACTION_BATCH_BYTES);
+        standard.put(ProducerConfig.BUFFER_MEMORY_CONFIG, TRANSACTION_BUFFER_BYTES);
         standard.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, transactionTimeoutMs);
         standard.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId(config.groupId(), owner.task()));
         return producerSettings(owner, "connector-producer-" + owner.task(), standard);

@@ -57,6 +57,21 @@ class ClientsTest {
     }
 
     @Test
+    void exactly_once_sources_fill_large_batches_and_have_a_buffer_for_256_partitions() {
+        assertThat(clients().transactionalProducerSettings(owner(), 60_000))
+                .containsEntry("linger.ms", 100)
+                .containsEntry("batch.size", 256 << 10)
+                .containsEntry("buffer.memory", 64L << 20);
+    }
+
+    @Test
+    void the_worker_may_set_the_batches_of_exactly_once_sources() {
+        worker.put("producer.linger.ms", "0");
+
+        assertThat(clients().transactionalProducerSettings(owner(), 60_000)).containsEntry("linger.ms", "0");
+    }
+
+    @Test
     void dead_letters_wait_without_end_for_a_broker_that_is_away() {
         assertWaitsWithoutEnd(clients().deadLetterProducerSettings(owner()));
     }
