@@ -88,6 +88,8 @@ public final class ExactJsonConverter extends JsonConverter {
             return record;
         } catch (IOException e) { // Only the limit of nesting.
             throw place.notJson(e);
+        } catch (StackOverflowError e) {
+            throw place.tooDeep();
         }
     }
 
@@ -103,6 +105,8 @@ public final class ExactJsonConverter extends JsonConverter {
                     : read(JsonText.RECORDS, record, new Payload(fixedPlan, 0, record.length));
         } catch (IOException e) {
             throw place.notJson(e);
+        } catch (StackOverflowError e) {
+            throw place.tooDeep();
         }
     }
 

@@ -52,6 +52,13 @@ record Place(String part) {
                 + ".converter to its format, such as StringConverter for text");
     }
 
+    /** A thread's stack may end before Jackson's limit of 1,000 levels. */
+    DataException tooDeep() {
+        return new DataException(
+                "The " + part + " exceeds a limit of JSON: it has too many levels for the thread's stack;"
+                        + " flatten it, or raise -Xss in MILLRACE_JVM_OPTS");
+    }
+
     private static String position(@Nullable JsonLocation location) {
         return location == null ? "" : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }

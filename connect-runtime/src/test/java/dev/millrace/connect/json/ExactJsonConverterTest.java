@@ -3,6 +3,7 @@ package dev.millrace.connect.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -346,6 +348,20 @@ class ExactJsonConverterTest {
         void bounds_digits_and_depth() {
             assertThatThrownBy(() -> read(plain, "1".repeat(1_001))).hasMessageContaining("exceeds a limit");
             assertThatThrownBy(() -> read(plain, "[".repeat(50_000))).hasMessageContaining("exceeds a limit");
+        }
+
+        @Test
+        void refuses_more_levels_than_the_stack_holds() throws Exception {
+            read(plain, "{\"a\":1}"); // Loads the classes on a full stack.
+            String deepest = "{\"a\":".repeat(1_000) + "1" + "}".repeat(1_000);
+            var reading = new FutureTask<>(() -> catchThrowable(() -> read(plain, deepest)));
+            new Thread(null, reading, "small stack", 1).start();
+
+            // The frames of fully compiled code may fit.
+            assertThat(reading.get())
+                    .satisfiesAnyOf(
+                            failure -> assertThat(failure).hasMessageContaining("too many levels"),
+                            failure -> assertThat(failure).isNull());
         }
     }
 }
