@@ -71,4 +71,11 @@ record IsolatedConverter(Converter plugin, ClassLoader loader) implements Conver
             plugin.close();
         }
     }
+
+    @Override
+    public String toString() {
+        try (ContextClassLoader ignored = ContextClassLoader.use(loader)) {
+            return plugin.toString();
+        }
+    }
 }
