@@ -16,8 +16,8 @@ train() {
     run) arguments=(--pipeline) ;;
   esac
   compiler_options "$1"
-  # A run's archive names the methods that the training has compiled. It has no profiles: by these, each run would have C2
-  # compile what was hot in the training.
+  # A run's archive names the methods that the training has compiled. It has no profiles: with them, C2 would compile in
+  # each run what was hot in the training.
   if [ "$1" = run ]; then
     OPTIONS+=(-XX:TieredStopAtLevel=2 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
               -XX:Tier3CompileThreshold=2000)

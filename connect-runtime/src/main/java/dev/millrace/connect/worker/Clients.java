@@ -54,7 +54,7 @@ public final class Clients {
     /** A request costs as much as 100 KB of its records. Commits keep the buffer small, unless the partitions are many. */
     private static final int TRANSACTION_BATCH_BYTES = 2 * BATCH_BYTES;
 
-    /** Also lasts for 256 partitions. */
+    /** One batch for each of 256 partitions, as the default buffer has for {@link #BATCH_BYTES}. */
     private static final long TRANSACTION_BUFFER_BYTES = 256L * TRANSACTION_BATCH_BYTES;
 
     /** Lets the system size a socket's buffer. Kafka's fixed sizes split a batch or a fetch into many reads and writes. */

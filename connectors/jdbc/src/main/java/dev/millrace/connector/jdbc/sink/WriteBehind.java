@@ -51,7 +51,7 @@ final class WriteBehind implements AutoCloseable {
 
     private List<Row> gathered = new ArrayList<>();
 
-    /** The gathered records that decide the marks. */
+    /** The last records of the gathered batches, for each partition. The marks move past these. */
     private final List<SinkRecord> gatheredEnds = new ArrayList<>();
 
     private long gatheredBytes;

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class PostgresSourceDialect implements SourceDialect {
 
     private static final int SCALE_MAX = 1000;
+
+    /** Decimals up to this precision and scale need no check of their size. */
     private static final int SHORT_DIGITS = 38;
 
     /** Types whose text is short, though the driver reports no length. */

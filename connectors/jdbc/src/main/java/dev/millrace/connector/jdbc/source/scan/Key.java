@@ -16,7 +16,7 @@ public record Key(List<Object> values) {
         return new Key(List.of(values));
     }
 
-    /** Runs for each row, where the generated method and a list's iterators are slow. */
+    /** Compares without the iterators of the generated method, since each row is compared with the next. */
     @Override
     public boolean equals(@Nullable Object other) {
         if (!(other instanceof Key key) || key.values.size() != values.size()) {
