@@ -149,6 +149,38 @@ class ExactValuesTest {
     }
 
     @Test
+    void names_both_readings_of_points_that_could_separate_thousands_beside_decimal_commas() throws IOException {
+        List<SourceRecord> records =
+                read("id;c;price;rate\n1;1.500;12,50;0.125\n2;950;7;1.250\n", "schema.generation.enabled", "true");
+
+        assertThat(Run.values(records)).startsWith(List.of(1L, "1.500", "12,50", 0.125), List.of(2L, "950", "7", 1.25));
+        assertThat(warnings.lines())
+                .containsExactly(
+                        "Column 'c' stays text; if its values are numbers, set csv.decimal.char=, and"
+                                + " csv.thousands.char=. or csv.decimal.char=.",
+                        "Column 'price' stays text; if its values are numbers, set csv.decimal.char=,");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            12.50    | csv.skip.lines=0                        | 1.5
+            1,234.50 | csv.skip.lines=0                        | 1.5
+            12,50    | csv.decimal.char=.                      | 1.5
+            12,50    | field.c.type=float64                    | 1.5
+            12,50    | csv.decimal.char=, csv.thousands.char=. | 1500
+            12,50    | field.c.decimal=, field.c.thousands=.   | 1500
+            """)
+    void reads_such_points_without_decimal_commas_or_with_settings(String price, String settings, double value)
+            throws IOException {
+        List<SourceRecord> records =
+                read("c;price\n1.500;" + price + "\n", ("schema.generation.enabled=true " + settings).split("[ =]"));
+
+        assertThat(((Struct) records.get(0).value()).get("c"))
+                .isInstanceOfSatisfying(
+                        Number.class, number -> assertThat(number.doubleValue()).isEqualTo(value));
+    }
+
+    @Test
     void warns_of_a_column_that_has_null_beside_empty_text() throws IOException {
         read("id,note,n,other\n1,,,\n2,\"\",\"\",\"a\"\"b\"\n", "field.n.type", "int32");
 

@@ -53,11 +53,23 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
         NumberSymbols symbols = config.numberSymbols();
         Map<String, FoundType> types = new HashMap<>();
         Map<String, List<String>> numberSettings = new LinkedHashMap<>();
+        boolean hasDecimalCommas = values.stream().anyMatch(TypeSearch::hasDecimalCommas);
         for (int i = 0; i < values.size(); i++) {
             String name = columns.names().get(i);
             FoundType known = earlier.get(name);
-            types.put(name, known == null ? TypeSearch.find(name, values.get(i), symbols) : known);
-            List<String> settings = known == null ? TypeSearch.numberSettings(name, values.get(i)) : List.of();
+            if (known != null) {
+                types.put(name, known);
+                continue;
+            }
+            List<String> settings = hasDecimalCommas && !config.setsNumberFormat(name)
+                    ? TypeSearch.pointSettings(values.get(i))
+                    : List.of();
+            if (settings.isEmpty()) {
+                types.put(name, TypeSearch.find(name, values.get(i), symbols));
+                settings = TypeSearch.numberSettings(name, values.get(i));
+            } else {
+                types.put(name, FoundType.TEXT);
+            }
             if (!settings.isEmpty() && config.leavesNumbersOpen(name)) {
                 numberSettings.put(name, settings);
             }

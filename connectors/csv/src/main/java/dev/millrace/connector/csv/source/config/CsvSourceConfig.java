@@ -185,6 +185,11 @@ public final class CsvSourceConfig {
         return fields.leavesNumbersOpen(column);
     }
 
+    /** Returns whether the settings have a format of numbers for a column, or for all. */
+    public boolean setsNumberFormat(String column) {
+        return fields.setsNumberFormat(column);
+    }
+
     public NumberSymbols numberSymbols() {
         return fields.numberSymbols("");
     }

@@ -153,14 +153,27 @@ final class FieldSettings {
 
     /** Returns whether the settings leave both the type of a column and the format of its numbers open, and a field reads it. */
     boolean leavesNumbersOpen(String column) {
-        if (given.containsKey(Settings.DECIMAL) || given.containsKey(Settings.THOUSANDS)) {
-            return false;
-        }
-        List<String> own = Settings.fieldNames(given).stream()
+        boolean isRead =
+                !fieldsOf(column).isEmpty() || settings.getList(Settings.FIELDS).isEmpty();
+        return isRead && !setsNumberFormat() && !sets(column, "type");
+    }
+
+    boolean setsNumberFormat(String column) {
+        return setsNumberFormat() || sets(column, "decimal") || sets(column, "thousands");
+    }
+
+    private boolean setsNumberFormat() {
+        return given.containsKey(Settings.DECIMAL) || given.containsKey(Settings.THOUSANDS);
+    }
+
+    private boolean sets(String column, String setting) {
+        return fieldsOf(column).stream().anyMatch(name -> given.containsKey("field." + name + "." + setting));
+    }
+
+    private List<String> fieldsOf(String column) {
+        return Settings.fieldNames(given).stream()
                 .filter(name -> column.equalsIgnoreCase(given.getOrDefault("field." + name + ".column", name)))
                 .toList();
-        boolean isRead = !own.isEmpty() || settings.getList(Settings.FIELDS).isEmpty();
-        return isRead && own.stream().noneMatch(name -> given.containsKey("field." + name + ".type"));
     }
 
     /** Returns the format of numbers in a field, or of all fields for an empty prefix. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FoundType(String name, @Nullable String format) {
 
-    static final FoundType TEXT = new FoundType("string", null);
+    public static final FoundType TEXT = new FoundType("string", null);
     static final FoundType WHOLE = new FoundType("int64", null);
     static final FoundType FRACTION = new FoundType("float64", null);
     static final FoundType BOOLEAN = new FoundType("boolean", null);

@@ -57,12 +57,17 @@ public final class TypeSearch {
 
     private record NumberFormat(NumberSymbols symbols, String settings) {}
 
+    private static final NumberFormat THOUSANDS_POINT =
+            new NumberFormat(new NumberSymbols(',', '.'), "csv.decimal.char=, and csv.thousands.char=.");
+
+    private static final List<NumberFormat> DECIMAL_COMMA = List.of(
+            new NumberFormat(new NumberSymbols(',', NumberSymbols.NONE), "csv.decimal.char=,"),
+            THOUSANDS_POINT,
+            new NumberFormat(new NumberSymbols(',', ' '), "csv.decimal.char=, and csv.thousands.char=32"));
+
     /** Common formats, by their decimal separator. */
     private static final List<List<NumberFormat>> OTHER_NUMBERS = List.of(
-            List.of(
-                    new NumberFormat(new NumberSymbols(',', NumberSymbols.NONE), "csv.decimal.char=,"),
-                    new NumberFormat(new NumberSymbols(',', '.'), "csv.decimal.char=, and csv.thousands.char=."),
-                    new NumberFormat(new NumberSymbols(',', ' '), "csv.decimal.char=, and csv.thousands.char=32")),
+            DECIMAL_COMMA,
             List.of(
                     new NumberFormat(new NumberSymbols('.', ','), "csv.thousands.char=,"),
                     new NumberFormat(new NumberSymbols('.', '\''), "csv.thousands.char='")));
@@ -137,6 +142,25 @@ public final class TypeSearch {
                         .limit(1))
                 .map(NumberFormat::settings)
                 .toList();
+    }
+
+    /** Returns whether values can be read as numbers with a decimal comma. */
+    public static boolean hasDecimalCommas(List<String> values) {
+        List<String> filled = filled(values);
+        return filled.stream().anyMatch(text -> text.contains(","))
+                && DECIMAL_COMMA.stream()
+                        .anyMatch(format -> number(filled, format.symbols()).equals(FoundType.FRACTION));
+    }
+
+    /**
+     * Returns the settings for both readings of fractions whose points could all separate thousands, as in 1.500. Returns
+     * none for other values.
+     */
+    public static List<String> pointSettings(List<String> values) {
+        List<String> filled = filled(values);
+        boolean isOpen = number(filled, THOUSANDS_POINT.symbols()).equals(FoundType.WHOLE)
+                && number(filled, NumberSymbols.PLAIN).equals(FoundType.FRACTION);
+        return isOpen ? List.of(THOUSANDS_POINT.settings(), "csv.decimal.char=.") : List.of();
     }
 
     private static List<String> filled(List<String> values) {
