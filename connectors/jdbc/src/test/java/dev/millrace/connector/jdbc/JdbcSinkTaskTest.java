@@ -608,6 +608,52 @@ class JdbcSinkTaskTest {
         }
 
         @Test
+        void refuses_to_leave_out_records_that_another_table_has() {
+            start().put(List.of(at(0, 100, 1)));
+            JdbcSinkTask next = start("table.name.format", "archive");
+            assertThatThrownBy(() -> next.put(List.of(at(0, 100, 1))))
+                    .isInstanceOf(ConnectException.class)
+                    .hasMessageStartingWith("topic orders partition 0 was written to table orders up to offset 0")
+                    .hasMessageContaining("set exactly.once.table to a new table");
+        }
+
+        @Test
+        void writes_another_table_from_the_beginning_when_that_does_no_harm() {
+            String[] upserts = {"insert.mode", "upsert", "pk.mode", "record_value", "pk.fields", "id"};
+            List<SinkRecord> records = List.of(at(0, 100, 1), at(1, 200, 2));
+            Map<String, String> archive = settings(upserts);
+            archive.put("topics.to.tables.mapping", "orders:archive");
+            start(upserts).put(records);
+            JdbcSinkTask next = worker.start(archive, PARTITION);
+            tasks.add(next);
+            assertThat(worker.rewinds).isEmpty();
+            next.put(records);
+            assertThat(worker.rewinds).containsEntry(PARTITION, 0L);
+            next.put(records);
+            assertThat(rows("SELECT id FROM archive")).containsExactly(row(1L), row(2L));
+        }
+
+        @Test
+        void goes_on_in_another_table_where_the_worker_stands() {
+            start().put(List.of(at(0, 100, 1), at(1, 200, 2)));
+            start("table.name.format", "archive").put(List.of(at(2, 300, 3)));
+            assertThat(worker.rewinds).isEmpty();
+            start("table.name.format", "archive").put(List.of(at(2, 300, 3), at(3, 400, 4)));
+            assertThat(worker.rewinds).containsEntry(PARTITION, 2L);
+            assertThat(rows("SELECT id FROM archive")).containsExactly(row(3L), row(4L));
+        }
+
+        @Test
+        void goes_on_from_a_table_of_offsets_that_names_no_tables() {
+            database.execute("CREATE TABLE millrace_sink_offsets (connector VARCHAR, topic VARCHAR,"
+                    + " kafka_partition INT, next_offset BIGINT, last_timestamp BIGINT)");
+            start().put(List.of(at(0, 100, 1), at(1, 200, 2)));
+            start().put(List.of(at(1, 200, 2), at(2, 300, 3)));
+            assertThat(worker.rewinds).containsEntry(PARTITION, 1L);
+            assertThat(orders()).hasSize(3);
+        }
+
+        @Test
         void keeps_a_task_that_was_replaced_from_writing_twice() {
             JdbcSinkTask zombie = start();
             zombie.put(List.of(order(0, 1, "axe", 2)));

@@ -156,11 +156,13 @@ final class Partitions {
         if (offsets != null) {
             progress.partitions().forEach(partition -> forgetVanished(offsets, partition));
             for (TopicPartition partition : progress.recreated()) {
-                LOG.warn(
-                        "Topic {} was deleted and created again, so partition {} is written from its beginning, over the"
-                                + " rows of the old one; delete the rows that the new topic lacks.",
-                        partition.topic(),
-                        partition.partition());
+                if (!progress.hasOtherTable(partition)) {
+                    LOG.warn(
+                            "Topic {} was deleted and created again, so partition {} is written from its beginning, over"
+                                    + " the rows of the old one; delete the rows that the new topic lacks.",
+                            partition.topic(),
+                            partition.partition());
+                }
                 offsets.alter(Collections.singletonMap(partition, null));
                 waiting.drop(partition);
                 progress.open(partition, Stored.NOTHING);

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them
  * silently. So reading starts one record earlier, and that record must be the last written one.
+ *
+ * <p>A mark of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
+ * have reached the mark.
  */
 final class Progress {
 
@@ -31,7 +34,7 @@ final class Progress {
         REWINDING,
         /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
         SKIMMING,
-        /** The mark is of an earlier topic with this name. */
+        /** The mark is of an earlier topic with this name, or of another table. */
         RECREATED
     }
 
@@ -41,6 +44,10 @@ final class Progress {
 
         /** Offsets before the mark whose records were left waiting, and have not been delivered since. */
         SortedSet<Long> unread = new TreeSet<>();
+
+        /** The table of the mark if it is another one, until a record is accepted. */
+        @Nullable
+        String otherTable;
 
         Reading reading = Reading.NORMAL;
 
@@ -68,6 +75,10 @@ final class Progress {
                     && unread.isEmpty()
                     && offset >= accepted
                     && (mark == null ? !needsMark : offset >= mark.next());
+        }
+
+        boolean isWritten(long offset) {
+            return mark != null && offset < mark.next() && !unread.contains(offset);
         }
 
         long readFrom() {
@@ -113,7 +124,8 @@ final class Progress {
             return null;
         }
         position.start = 0;
-        return position.readFrom();
+        position.otherTable = stored.otherTable();
+        return position.otherTable == null ? position.readFrom() : null;
     }
 
     void close(TopicPartition partition) {
@@ -180,7 +192,7 @@ final class Progress {
      * Returns the records that are not in the database, without those of partitions that will be read again.
      *
      * @param full the partitions whose records have no room
-     * @throws ConnectException when a partition was recreated and writing it from its start could duplicate rows
+     * @throws ConnectException when a partition was recreated or has another table, and writing it from its start could duplicate rows
      */
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
@@ -198,7 +210,9 @@ final class Progress {
                 position.skipTo = position.seen > offset ? position.seen : NONE;
             }
             position.seen = Math.max(position.seen, offset + 1);
-            if (position.reading == Reading.NORMAL && isOfAnotherTopic(record, position)) {
+            if (position.reading == Reading.NORMAL
+                    && ((position.otherTable != null && position.isWritten(offset))
+                            || isOfAnotherTopic(record, position))) {
                 if (!idempotent) {
                     throw new ConnectException(explained(partition, record, position));
                 }
@@ -210,7 +224,8 @@ final class Progress {
             position.start = position.start == NONE ? offset : position.start;
             position.resumeAt = NONE;
             position.accepted = offset + 1;
-            if (position.mark == null || offset >= position.mark.next() || position.unread.contains(offset)) {
+            position.otherTable = null;
+            if (!position.isWritten(offset)) {
                 fresh.add(record);
             }
         }
@@ -269,6 +284,11 @@ final class Progress {
     private String explained(TopicPartition partition, SinkRecord first, Position position) {
         long last = Objects.requireNonNull(position.mark).next() - 1;
         String topic = "topic " + partition.topic() + " partition " + partition.partition();
+        if (position.otherTable != null) {
+            return topic + " was written to table " + position.otherTable + " up to offset " + last
+                    + ", and the settings name another table: restore table.name.format, or set exactly.once.table"
+                    + " to a new table to write these records again";
+        }
         String reset = "stop the connector, reset its offsets (DELETE /connectors/" + connector
                 + "/offsets) and resume it; empty the table before that if the topic brings the same rows again";
         if (first.originalKafkaOffset() >= position.readFrom()) {
@@ -285,6 +305,10 @@ final class Progress {
         return positions.keySet().stream()
                 .filter(partition -> position(partition).reading == Reading.RECREATED)
                 .toList();
+    }
+
+    boolean hasOtherTable(TopicPartition partition) {
+        return position(partition).otherTable != null;
     }
 
     /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */

@@ -193,8 +193,8 @@ public final class Settings {
                     "MILLRACE_SINK_OFFSETS",
                     new ConfigDef.NonEmptyString(),
                     ConfigDef.Importance.LOW,
-                    "The table of the offsets of exactly.once. A row holds connector, topic, partition, the next offset"
-                            + " and the timestamp of the record before it.")
+                    "The table of the offsets of exactly.once. A row holds connector, topic, partition, the next offset,"
+                            + " the timestamp of the record before it, and the table of the rows.")
             .define(
                     IDLE_TIMEOUT_MS,
                     ConfigDef.Type.INT,

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.row.TableNames;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -48,10 +49,14 @@ final class SinkOffsets {
      *
      * @param mark null when nothing of it has been written
      * @param waiting the offsets before the mark whose records are not written
+     * @param otherTable the table that has the records before the mark, if the settings name another
      */
-    record Stored(@Nullable Mark mark, Set<Long> waiting) {
+    record Stored(
+            @Nullable Mark mark,
+            Set<Long> waiting,
+            @Nullable String otherTable) {
 
-        static final Stored NOTHING = new Stored(null, Set.of());
+        static final Stored NOTHING = new Stored(null, Set.of(), null);
     }
 
     /** No topic has it in its name. */
@@ -59,12 +64,16 @@ final class SinkOffsets {
 
     private static final int OFFSETS_PER_STATEMENT = 500;
 
+    /** A table of offsets may lack this column. Its marks then hold for any table. */
+    private static final Column TARGET = new Column("TARGET_TABLE", Schema.OPTIONAL_STRING_SCHEMA, false);
+
     private static final List<Column> COLUMNS = List.of(
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
             new Column("TOPIC", Schema.STRING_SCHEMA, true),
             new Column("KAFKA_PARTITION", Schema.INT32_SCHEMA, true),
             new Column("NEXT_OFFSET", Schema.INT64_SCHEMA, false),
-            new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false));
+            new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false),
+            TARGET);
 
     private final Database database;
     private final Dialect dialect;
@@ -121,11 +130,12 @@ final class SinkOffsets {
         List<String> names = new ArrayList<>();
         for (Column column : COLUMNS) {
             String name = Catalog.match(column.name(), found.columns().keySet());
-            if (name == null) {
+            if (name != null) {
+                names.add(name);
+            } else if (!column.equals(TARGET)) {
                 throw new ConnectException("table " + found.name() + " has no column " + column.name()
                         + ", which it needs for offsets; name another table with " + Settings.OFFSETS_TABLE);
             }
-            names.add(name);
         }
         return names;
     }
@@ -159,6 +169,27 @@ final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
+    private boolean storesTargets() {
+        return columns.size() == COLUMNS.size();
+    }
+
+    /** Returns a topic's table as the settings spell it. Transforms that rename topics are unknown here. */
+    private String target(String topic) {
+        TableNames names = config.rowRules().tables();
+        return names.mapping().getOrDefault(topic, names.format()).replace("${topic}", topic);
+    }
+
+    /** Returns the values of the columns after the key. */
+    private List<@Nullable Object> values(TopicPartition partition, Mark mark) {
+        List<@Nullable Object> values = new ArrayList<>();
+        values.add(mark.next());
+        values.add(mark.timestamp());
+        if (storesTargets()) {
+            values.add(target(partition.topic()));
+        }
+        return values;
+    }
+
     /** Returns the state of each partition that the connector has written. */
     Map<TopicPartition, Stored> read() {
         return database.call(this::read);
@@ -167,10 +198,15 @@ final class SinkOffsets {
     private Map<TopicPartition, Stored> read(Handle handle) {
         Map<TopicPartition, Mark> marks = new HashMap<>();
         Map<TopicPartition, Set<Long>> waiting = new HashMap<>();
-        handle.createQuery(dialect.select(table, columns.subList(1, 5), columns.subList(0, 1)))
+        Map<TopicPartition, String> otherTables = new HashMap<>();
+        handle.createQuery(dialect.select(table, columns.subList(1, columns.size()), columns.subList(0, 1)))
                 .bind(0, connector)
                 .map((row, context) -> {
                     TopicPartition name = new TopicPartition(row.getString(1), row.getInt(2));
+                    String target = storesTargets() ? row.getString(5) : null;
+                    if (target != null && !target.equals(target(name.topic()))) {
+                        otherTables.put(name, target);
+                    }
                     long next = row.getLong(3);
                     long timestamp = row.getLong(4);
                     return Map.entry(name, new Mark(next, row.wasNull() ? null : timestamp));
@@ -188,8 +224,8 @@ final class SinkOffsets {
                     }
                 });
         Map<TopicPartition, Stored> stored = new HashMap<>();
-        marks.forEach((partition, mark) ->
-                stored.put(partition, new Stored(mark, waiting.getOrDefault(partition, Set.of()))));
+        marks.forEach((partition, mark) -> stored.put(
+                partition, new Stored(mark, waiting.getOrDefault(partition, Set.of()), otherTables.get(partition))));
         return stored;
     }
 
@@ -264,14 +300,10 @@ final class SinkOffsets {
             insert(handle, partition, to);
             return;
         }
+        List<@Nullable Object> values = values(partition, to);
+        values.addAll(List.of(connector, partition.topic(), partition.partition(), from.next()));
         int moved = handle.execute(
-                dialect.update(table, columns.subList(0, 4), columns.subList(3, 5)),
-                to.next(),
-                to.timestamp(),
-                connector,
-                partition.topic(),
-                partition.partition(),
-                from.next());
+                dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size())), values.toArray());
         if (moved != 1) {
             throw new MovedException(partition);
         }
@@ -312,14 +344,10 @@ final class SinkOffsets {
     }
 
     private void insert(Handle handle, TopicPartition partition, Mark to) {
+        List<@Nullable Object> values = values(partition, to);
+        values.addAll(0, List.of(connector, partition.topic(), partition.partition()));
         try {
-            handle.execute(
-                    dialect.insert(table, columns),
-                    connector,
-                    partition.topic(),
-                    partition.partition(),
-                    to.next(),
-                    to.timestamp());
+            handle.execute(dialect.insert(table, columns), values.toArray());
         } catch (JdbiException e) {
             var cause = Database.cause(e);
             if (cause != null && dialect.isDuplicateKey(cause)) {
