@@ -1,5 +1,6 @@
 package dev.millrace.server.cli;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,12 +9,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Returns one batch with good records at both ends, and a record for each kind of failure between them. */
+/**
+ * Returns one batch with good records at both ends, and a record for each kind of failure between them. With the setting
+ * {@code unreachable}, it waits for its system forever.
+ */
 public final class FlawedSource extends SourceConnector {
 
     static final Set<String> COMMITTED = ConcurrentHashMap.newKeySet();
@@ -57,7 +63,11 @@ public final class FlawedSource extends SourceConnector {
         @Override
         public void start(Map<String, String> settings) {
             topic = settings.get("name");
-            if (context.offsetStorageReader().offset(PARTITION) == null) {
+            if (settings.containsKey("unreachable")) {
+                PluginMetrics metrics = context.pluginMetrics();
+                metrics.addMetric(metrics.metricName("caught-up", "", new LinkedHashMap<>()), (Gauge<Integer>)
+                        (config, nowMs) -> 0);
+            } else if (context.offsetStorageReader().offset(PARTITION) == null) {
                 batches.add(List.of(
                         record("1", "first", null),
                         record("two", "no number", null),

@@ -220,6 +220,15 @@ class RecordCommandsTest {
     }
 
     @Test
+    void a_preview_fails_when_the_source_still_waits_for_its_system() throws IOException {
+        Map<String, String> config = connector("down", FlawedSource.class, Map.of("unreachable", "true"));
+        Path file = Files.writeString(folder.resolve("down.json"), JSON.writeValueAsString(config));
+
+        assertThat(run(1, "preview --timeout 1", "--bootstrap-servers", server.bootstrapServers(), file.toString()))
+                .contains("connector down: ", "within 1 s", "raise --timeout");
+    }
+
+    @Test
     void a_preview_of_a_data_file_names_the_connector_file_that_it_needs() throws IOException {
         Path file = Files.writeString(folder.resolve("orders.csv"), "id,total\n1,2\n");
 

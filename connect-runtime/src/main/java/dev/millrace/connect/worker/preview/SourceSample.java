@@ -48,6 +48,9 @@ final class SourceSample {
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
     private volatile boolean started;
 
+    /** Whether the source has shown that it has no records. A source that waits for its system has none either. */
+    private volatile boolean empty;
+
     SourceSample(ConfiguredPlugins plugins, Map<String, String> config, int count) {
         this.plugins = plugins;
         this.plugin = plugins.connectorToRun(config);
@@ -79,6 +82,10 @@ final class SourceSample {
             throw new ConnectException(
                     "no task has started within " + timeout.toSeconds() + " s: check the source, or raise --timeout");
         }
+        if (records.isEmpty() && !empty) {
+            throw new ConnectException("the source has neither returned a record nor reached its end within "
+                    + timeout.toSeconds() + " s: check that its system is reachable, or raise --timeout");
+        }
         return records.stream().limit(count).toList();
     }
 
@@ -95,7 +102,9 @@ final class SourceSample {
                 if (polled != null && !polled.isEmpty()) {
                     records.addAll(polled);
                     lastRecordNs = System.nanoTime();
-                } else if (!records.isEmpty() && System.nanoTime() - lastRecordNs > QUIET.toNanos()) {
+                } else if (records.isEmpty()) {
+                    empty = isCaughtUp(metrics);
+                } else if (System.nanoTime() - lastRecordNs > QUIET.toNanos()) {
                     break;
                 }
             }
@@ -105,6 +114,13 @@ final class SourceSample {
         } finally {
             TaskWithResources.closeAll(held);
         }
+    }
+
+    /** Reads the metric by which a task can tell whether it has more to read. */
+    private static boolean isCaughtUp(Metrics metrics) {
+        return metrics.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("caught-up"))
+                .noneMatch(metric -> metric.metricValue() instanceof Number value && value.intValue() == 0);
     }
 
     private List<SourceTask> start(Metrics metrics, List<AutoCloseable> held) throws InterruptedException {
