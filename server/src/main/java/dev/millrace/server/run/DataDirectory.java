@@ -48,10 +48,14 @@ final class DataDirectory implements AutoCloseable {
     /** The system releases the lock when the process ends, for any reason. */
     private final FileChannel lock;
 
-    private DataDirectory(Path directory, @Nullable Path lastThere, FileChannel lock) {
+    /** Whether the folder continues an earlier run. The topics of that run may be on a cluster. */
+    private final boolean continued;
+
+    private DataDirectory(Path directory, @Nullable Path lastThere, FileChannel lock, boolean continued) {
         this.directory = directory;
         this.lastThere = lastThere;
         this.lock = lock;
+        this.continued = continued;
     }
 
     /**
@@ -87,7 +91,7 @@ final class DataDirectory implements AutoCloseable {
         }
         try {
             Files.createDirectories(directory);
-            var held = new DataDirectory(directory, wasThere ? null : lastThere, lock(directory));
+            var held = new DataDirectory(directory, wasThere ? null : lastThere, lock(directory), marked && !fresh);
             if (fresh) {
                 held.wipe();
             }
@@ -122,7 +126,7 @@ final class DataDirectory implements AutoCloseable {
         Path note = directory.resolve(FORMAT);
         try {
             boolean holdsTopics = Files.exists(directory.resolve(LOG_FOLDER));
-            if (!holdsTopics && !Files.exists(note)) {
+            if (!continued && !holdsTopics && !Files.exists(note)) {
                 Files.writeString(note, format.text());
             }
             String earlier = Files.exists(note) ? Files.readString(note) : "";

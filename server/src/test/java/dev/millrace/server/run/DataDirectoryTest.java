@@ -111,6 +111,18 @@ class DataDirectoryTest {
     }
 
     @Test
+    void an_earlier_run_on_a_cluster_that_noted_no_format_had_none() {
+        Path data = folder.resolve("data");
+        DataDirectory.open(data, false).close();
+
+        try (DataDirectory held = DataDirectory.open(data, false)) {
+            assertThatThrownBy(() -> held.requireFormat(Format.AVRO))
+                    .hasMessageContainingAll("written without the key format", "the cluster's topics");
+            held.requireFormat(Format.UNSET);
+        }
+    }
+
+    @Test
     void topics_on_a_cluster_keep_their_format_too() {
         try (DataDirectory held = DataDirectory.open(folder.resolve("data"), false)) {
             held.requireFormat(Format.UNSET);
