@@ -117,7 +117,7 @@ public final class PipelineRun implements AutoCloseable {
         boolean untilDone =
                 options.untilDone() == null ? pipeline.finite() && part.holdsAllSources() : options.untilDone();
 
-        ServerConfig config = RunServerConfig.of(options, part, data);
+        ServerConfig config = RunServerConfig.of(options, part, data, untilDone);
         MillraceServer.check(config);
         WorkerConfig worker = MillraceServer.workerConfig(config, "127.0.0.1:0");
         RunReport report;

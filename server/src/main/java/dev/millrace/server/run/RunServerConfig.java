@@ -48,7 +48,8 @@ final class RunServerConfig {
         return cluster.with(security);
     }
 
-    static ServerConfig of(RunOptions options, PipelinePart part, Path data) {
+    /** @param untilDone whether the run ends by itself */
+    static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
         Map<String, String> settings = new HashMap<>();
         BrokerAccess cluster = options.cluster();
         if (cluster == null) {
@@ -60,7 +61,7 @@ final class RunServerConfig {
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
-            if (part.whole().finite()) {
+            if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             }
         } else {

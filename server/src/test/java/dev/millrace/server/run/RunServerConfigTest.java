@@ -1,0 +1,38 @@
+package dev.millrace.server.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.pipeline.Format;
+import dev.millrace.connect.pipeline.Pipeline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RunServerConfigTest {
+
+    private static Map<String, String> worker(boolean finite, boolean untilDone) {
+        var pipeline = new Pipeline(
+                "orders",
+                Path.of("/p"),
+                Map.of(),
+                finite,
+                Format.UNSET,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                new Pipeline.Errors(false, List.of()),
+                List.of());
+        var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
+        return RunServerConfig.of(options, PipelinePart.of(pipeline, Set.of()), Path.of("/data"), untilDone)
+                .connect();
+    }
+
+    @Test
+    void shortens_fetches_in_a_run_that_ends_by_itself_whatever_the_file_says() {
+        assertThat(worker(false, true)).containsKey("consumer.fetch.max.wait.ms");
+        assertThat(worker(true, false)).doesNotContainKey("consumer.fetch.max.wait.ms");
+    }
+}
