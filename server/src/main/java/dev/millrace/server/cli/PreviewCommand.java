@@ -3,6 +3,7 @@ package dev.millrace.server.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.pipeline.DeclaredConnector;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.server.Plural;
 import dev.millrace.server.logging.Logs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ final class PreviewCommand extends ResultCommand {
         Duration timeout = Duration.ofSeconds(invocation.number("timeout", 1).orElse(15));
         Logs.hideClientRetries();
         DeclaredConnector connector = connector(invocation);
-        invocation.progress("Reading up to " + count + " records of " + connector.name() + " for at most "
+        invocation.progress("Reading up to " + Plural.of(count, "record") + " of " + connector.name() + " for at most "
                 + timeout.toSeconds() + " s");
         List<List<ObjectNode>> records;
         try (DryRun run = DryRunOptions.open(invocation)) {

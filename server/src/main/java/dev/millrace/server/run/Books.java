@@ -1,6 +1,7 @@
 package dev.millrace.server.run;
 
 import dev.millrace.connect.worker.answer.WorkerProgress.Counts;
+import dev.millrace.server.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,9 +39,9 @@ final class Books {
         }
         String text = String.format(
                 Locale.ROOT,
-                "source %s has read %,d records, but written, filtered and set aside %,d: see the log",
+                "source %s has read %s, but written, filtered and set aside %,d: see the log",
                 name,
-                source.read(),
+                Plural.of(source.read(), "record"),
                 source.read() - source.underWay());
         return Optional.of(new Finding(name, Account.Kind.SOURCE, true, text));
     }
@@ -57,8 +58,8 @@ final class Books {
             if (read + counts.passedOver().getOrDefault(topic, 0L) >= written) {
                 findings.add(Finding.warning(
                         sink,
-                        text + ", since its target has the others from an earlier run: if the input has changed,"
-                                + " clear the target"));
+                        text + ", since its target has the others from an earlier run: if the input or the target has"
+                                + " changed, clear the target and the offsets that the sink stores there"));
             } else if (!compacted.test(topic)) {
                 findings.add(lost(sink, text));
             }
@@ -88,7 +89,11 @@ final class Books {
 
     private static String shortfall(long read, long written, String topics) {
         return String.format(
-                Locale.ROOT, "has read %,d of the %,d records that this run wrote to %s", read, written, topics);
+                Locale.ROOT,
+                "has read %,d of the %s that this run wrote to %s",
+                read,
+                Plural.of(written, "record"),
+                topics);
     }
 
     private static Finding lost(Subscriber part, String shortfall) {

@@ -1,8 +1,8 @@
 package dev.millrace.server.run;
 
+import dev.millrace.server.Plural;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -54,12 +54,8 @@ record Outcome(boolean ended, Progress progress, List<Finding> findings, List<De
                         "connector " + connector + " has set records aside, and " + TOLERATE + ". The last: " + error));
         for (DeadLetters.Count count : letters) {
             if (count.records() > 0) {
-                errors.add(String.format(
-                        Locale.ROOT,
-                        "topic %s has %,d dead letters, and %s",
-                        count.topic(),
-                        count.records(),
-                        TOLERATE));
+                errors.add("topic " + count.topic() + " has " + Plural.of(count.records(), "dead letter") + ", and "
+                        + TOLERATE);
             }
         }
         return errors;

@@ -1,6 +1,7 @@
 package dev.millrace.server.run;
 
 import dev.millrace.connect.pipeline.Pipeline;
+import dev.millrace.server.Plural;
 import dev.millrace.server.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +66,6 @@ final class Summary {
     }
 
     private static String line(String name, long count, String what) {
-        return String.format(Locale.ROOT, "  %s: %,d records %s", name, count, what);
+        return "  " + name + ": " + Plural.of(count, "record") + " " + what;
     }
 }

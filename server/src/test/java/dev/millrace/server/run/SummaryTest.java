@@ -36,6 +36,7 @@ class SummaryTest {
                                 new Account(
                                         "files", Account.Kind.SOURCE, 1_234, 1_230, 1, 3, List.of("check the zone")),
                                 new Account("counts", Account.Kind.JOB, 5, 8, 0, 0, List.of()),
+                                new Account("total", Account.Kind.JOB, 1, 1, 0, 0, List.of()),
                                 new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of())),
                         Map.of("bad", 3L),
                         Map.of("no time", 2L, "too short\n\u001b[2J", 1L),
@@ -54,6 +55,7 @@ class SummaryTest {
                         "  files: 1,234 records read, 1,230 written, 1 filtered, 3 set aside",
                         "      warning: check the zone",
                         "  counts: 5 records processed, 8 written, 0 filtered, 0 set aside",
+                        "  total: 1 record processed, 1 written, 0 filtered, 0 set aside",
                         "  table: 6 records written, 8 read, 2 filtered, 0 set aside",
                         "  bad: 3 records set aside",
                         "      2× no time",
