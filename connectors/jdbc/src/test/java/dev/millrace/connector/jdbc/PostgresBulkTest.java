@@ -45,6 +45,7 @@ import org.postgresql.PGConnection;
 class PostgresBulkTest {
 
     private static final String SENT_BY = "sent_by text DEFAULT substring(current_query() FROM '^COPY|unnest|VALUES')";
+    private static final String FORMAT = "format text DEFAULT substring(current_query() FROM 'binary')";
     private static final String ORDERS =
             "CREATE TABLE orders (id bigint PRIMARY KEY, item text, amount int, " + SENT_BY + ")";
     private static final int ROWS = 300;
@@ -114,6 +115,39 @@ class PostgresBulkTest {
             texts("bytea[]", "[\"AP8=\"]"),
             texts("box[]", "[\"(1,2),(3,4)\", \"(0,0),(1,1)\"]"));
 
+    /** Values that all have a binary form. */
+    @SuppressWarnings("JavaUtilDate")
+    private static final List<Kind> BINARY_KINDS = List.of(
+            new Kind("text", TEXT, random -> text(random).repeat(random.nextInt(3000))),
+            new Kind("varchar(40)", TEXT, PostgresBulkTest::text),
+            texts("char(3)", "", "a", "a  ", "äöü"),
+            new Kind("boolean", Schema.OPTIONAL_BOOLEAN_SCHEMA, Random::nextBoolean),
+            texts("smallint", "-32768", "32767", "0"),
+            new Kind("integer", Schema.OPTIONAL_INT32_SCHEMA, Random::nextInt),
+            new Kind("bigint", Schema.OPTIONAL_INT64_SCHEMA, Random::nextLong),
+            new Kind("real", Schema.OPTIONAL_FLOAT32_SCHEMA, random -> Float.intBitsToFloat(random.nextInt())),
+            new Kind("float8", Schema.OPTIONAL_FLOAT64_SCHEMA, random -> Double.longBitsToDouble(random.nextLong())),
+            texts("real", "NaN", "-Infinity", "-0.0", "1.4e-45", "3.4028235e38"),
+            texts("float8", "NaN", "inf", "-0.0", "4.9e-324", "1.7976931348623157e308"),
+            new Kind("numeric", TEXT, random -> decimal(random, 55, 25)),
+            new Kind("numeric", TEXT, random -> decimal(random, 200, 70)),
+            new Kind("numeric(30,6)", TEXT, random -> decimal(random, 55, 6)),
+            texts("numeric", "0", "-0.00", "10000", "0.0001", "1.0000", "100000000.00000", "999999999999999", "1e-999"),
+            texts("numeric", "99999999999999.9", "-9999999999999999", "100000000000000000000.0000", "0.5"),
+            new Kind("bytea", Schema.OPTIONAL_BYTES_SCHEMA, PostgresBulkTest::bytes),
+            texts("date", "2024-02-29", "0001-01-01", "9999-12-31", "1582-10-10", "1999-12-31"),
+            texts("timestamp", "1999-12-31 23:59:59.999999", "0001-01-01T00:00:00", "2024-03-31 02:30:00"),
+            texts("timestamptz(0)", "2024-10-27 02:30:00", "1850-01-01 00:00:00", "2024-03-01T10:00:00-11:30"),
+            new Kind(
+                    "timestamptz",
+                    Timestamp.builder().optional().build(),
+                    random -> new Date(random.nextLong() % 60_000_000_000_000L)),
+            new Kind("uuid", TEXT, random -> new UUID(random.nextLong(), random.nextLong()).toString()),
+            texts("uuid", "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11"),
+            texts("json", "{\"a\":\t\"ß\",\r\n\"a\": 1}", "null"),
+            new Kind("jsonb", SchemaBuilder.array(TEXT).optional().build(), random -> List.of(text(random))),
+            texts("mood", "sad", "NULL"));
+
     private final TestSink sink = TestSink.on(TestDatabase.POSTGRESQL);
     private final Worker worker = Worker.tolerant();
 
@@ -131,6 +165,12 @@ class PostgresBulkTest {
         return random.ints(random.nextInt(6), 0, parts.length)
                 .mapToObj(part -> parts[part])
                 .collect(Collectors.joining());
+    }
+
+    private static String decimal(Random random, int bitsMax, int scaleMax) {
+        BigDecimal number =
+                new BigDecimal(new BigInteger(random.nextInt(bitsMax + 1), random), random.nextInt(scaleMax + 1));
+        return (random.nextBoolean() ? number : number.negate()).toPlainString();
     }
 
     private static byte[] bytes(Random random) {
@@ -171,23 +211,96 @@ class PostgresBulkTest {
     @ParameterizedTest
     @CsvSource({"insert, COPY", "upsert, unnest"})
     void values_of_all_types_arrive_as_by_plain_statements(String mode, String statement) {
+        assertArriveAsByPlainStatements(KINDS, mode, statement + " null");
+    }
+
+    @Test
+    void binary_values_arrive_as_by_plain_statements() {
+        assertArriveAsByPlainStatements(BINARY_KINDS, "insert", "COPY binary");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "numeric, NaN",
+        "numeric, 1e3",
+        "numeric, 1e-2000",
+        "date, infinity",
+        "date, -0043-03-15",
+        "timestamp, +12345-01-01T00:00:00",
+        "timestamptz, 2024/03/01 10:00",
+        "uuid, {a0eebc999c0b4ef8bb6d6bb9bd380a11}"
+    })
+    void a_value_without_a_binary_form_is_copied_as_text(String type, String value) {
+        assertArriveAsByPlainStatements(List.of(texts(type, value)), "insert", "COPY null");
+    }
+
+    @Test
+    void a_number_beyond_its_column_costs_one_row() {
+        execute("CREATE TABLE orders (id integer, item text, amount smallint)");
+        start(worker, "insert")
+                .put(records(
+                        0,
+                        4 * ROWS,
+                        offset -> order(offset, offset == 7 ? 1L << 32 : offset, "axe", offset == 1000 ? 1 << 16 : 1)));
+        assertThat(worker.setAside).extracting(SinkRecord::kafkaOffset).containsExactly(7L, 1000L);
+        assertThat(sink.texts("SELECT count(*), min(amount) FROM orders")).containsExactly((4 * ROWS - 2) + " 1");
+    }
+
+    /** An integer and a real have four bytes each. After five transactions, the server keeps the sink's statements. */
+    @ParameterizedTest
+    @CsvSource({"read%5C%20committed, 1", "read%5C%20committed, 20", "repeatable%5C%20read, 1"})
+    void a_type_that_changes_while_the_sink_waits_changes_no_value(String isolation, int earlier) throws Exception {
+        execute(ORDERS);
+        String options = "&options=-c%20lock_timeout=60000%20-c%20default_transaction_isolation=" + isolation;
+        JdbcSinkTask task = start(worker, "insert", "connection.url", sink.url + options);
+        for (int i = 0; i < earlier; i++) {
+            task.put(orders((long) i * ROWS));
+            task.flush(Map.of());
+        }
+        try (Handle other = Jdbi.open(sink.url)) {
+            other.begin().execute("ALTER TABLE orders ALTER amount TYPE real");
+            CompletableFuture<Void> put = CompletableFuture.runAsync(() -> {
+                task.put(orders((long) earlier * ROWS));
+                task.flush(Map.of());
+            });
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !sink.rows("SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
+                            .isEmpty());
+            other.commit();
+            put.get();
+        }
+        assertThat(sink.texts("SELECT count(*), CAST(amount AS text) FROM orders WHERE sent_by = 'COPY' GROUP BY 2"))
+                .containsExactly((earlier + 1) * ROWS + " 1");
+    }
+
+    @Test
+    void a_copy_needs_only_the_right_to_insert_its_columns() {
+        execute("CREATE TABLE orders (id bigint, item text, amount int, " + FORMAT + "); DROP ROLE IF EXISTS clerk;"
+                + " CREATE ROLE clerk LOGIN; GRANT INSERT (id, item, amount) ON orders TO clerk");
+        String url = sink.url.replace("user=postgres", "user=clerk");
+        start(worker, "insert", "connection.url", url, "exactly.once", "false").put(orders(0));
+        assertThat(sink.texts("SELECT format, count(*) FROM orders GROUP BY 1")).containsExactly("binary " + ROWS);
+    }
+
+    private void assertArriveAsByPlainStatements(List<Kind> kinds, String mode, String statement) {
         execute("CREATE TYPE mood AS ENUM ('sad', 'NULL'); CREATE TYPE pair AS (n int, t text);"
                 + " CREATE DOMAIN price AS numeric(5, 2); CREATE DOMAIN prices AS price[]");
         SchemaBuilder builder = SchemaBuilder.struct().field("id", Schema.INT64_SCHEMA);
         StringBuilder columns = new StringBuilder("id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
-                + " twice bigint GENERATED ALWAYS AS (2 * id) STORED, absent int DEFAULT 7, " + SENT_BY);
-        for (int i = 0; i < KINDS.size(); i++) {
-            builder.field("c" + i, KINDS.get(i).schema());
-            columns.append(", c").append(i).append(' ').append(KINDS.get(i).type());
+                + " twice bigint GENERATED ALWAYS AS (2 * id) STORED, absent int DEFAULT 7, " + SENT_BY + ", "
+                + FORMAT);
+        for (int i = 0; i < kinds.size(); i++) {
+            builder.field("c" + i, kinds.get(i).schema());
+            columns.append(", c").append(i).append(' ').append(kinds.get(i).type());
         }
         Schema schema = builder.build();
         Random random = new Random(1);
         List<SinkRecord> records = records(0, 2 * ROWS, offset -> {
             Struct value = new Struct(schema).put("id", mode.equals("insert") ? offset : random.nextInt(ROWS));
-            for (int i = 0; i < KINDS.size(); i++) {
+            for (int i = 0; i < kinds.size(); i++) {
                 value.put(
                         "c" + i,
-                        random.nextInt(10) == 0 ? null : KINDS.get(i).values().apply(random));
+                        random.nextInt(10) == 0 ? null : kinds.get(i).values().apply(random));
             }
             return Worker.record(offset, null, null, schema, value);
         });
@@ -210,9 +323,9 @@ class PostgresBulkTest {
         }
 
         assertThat(worker.reasons).isEmpty();
-        assertThat(sink.texts("SELECT DISTINCT sent_by FROM bulk")).containsExactly(statement);
+        assertThat(sink.texts("SELECT DISTINCT sent_by, format FROM bulk")).containsExactly(statement);
         assertThat(sink.texts("SELECT DISTINCT sent_by FROM plain")).containsExactly("VALUES");
-        execute("ALTER TABLE bulk DROP sent_by; ALTER TABLE plain DROP sent_by");
+        execute("ALTER TABLE bulk DROP sent_by, DROP format; ALTER TABLE plain DROP sent_by, DROP format");
         assertThat(sink.texts("SELECT CAST(t AS text) FROM bulk t ORDER BY id"))
                 .isEqualTo(sink.texts("SELECT CAST(t AS text) FROM plain t ORDER BY id"));
     }

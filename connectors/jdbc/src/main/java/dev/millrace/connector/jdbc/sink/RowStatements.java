@@ -132,7 +132,7 @@ final class RowStatements {
         try (PreparedStatement query = connection.prepareStatement(
                 dialect.exists(row.target().table(), row.target().identity(), 1))) {
             for (int i = 0; i < key.size(); i++) {
-                query.setObject(i + 1, key.get(i));
+                query.setObject(i + 1, dialect.types().parameter(key.get(i)));
             }
             try (ResultSet found = query.executeQuery()) {
                 return found.next() && found.getBoolean(1);
@@ -140,11 +140,11 @@ final class RowStatements {
         }
     }
 
-    private static void batch(Connection connection, String sql, int[] columns, List<Row> rows) throws SQLException {
+    private void batch(Connection connection, String sql, int[] columns, List<Row> rows) throws SQLException {
         try (PreparedStatement batch = connection.prepareStatement(sql)) {
             for (Row row : rows) {
                 for (int i = 0; i < columns.length; i++) {
-                    batch.setObject(i + 1, row.values()[columns[i]]);
+                    batch.setObject(i + 1, dialect.types().parameter(row.values()[columns[i]]));
                 }
                 batch.addBatch();
             }

@@ -153,7 +153,7 @@ final class Transactions {
         try {
             database.run(handle -> {
                 try (PreparedStatement statement = handle.getConnection().prepareStatement(probe)) {
-                    statement.setObject(1, value);
+                    statement.setObject(1, dialect.types().parameter(value));
                     statement.execute();
                 }
             });

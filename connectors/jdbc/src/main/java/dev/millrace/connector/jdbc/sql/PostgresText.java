@@ -14,6 +14,15 @@ public final class PostgresText {
 
     /** Writes one of the driver's values. */
     public static String of(Object value) {
+        if (value instanceof LocalDateTime time) {
+            return timestamp(time);
+        }
+        if (value instanceof OffsetDateTime time) {
+            return timestamp(time);
+        }
+        if (value instanceof LocalDate date) {
+            return withEra(ofEra(date), date);
+        }
         return value instanceof byte[] bytes ? "\\x" + HexFormat.of().formatHex(bytes) : value.toString();
     }
 
@@ -39,15 +48,11 @@ public final class PostgresText {
         return text.append('}').toString();
     }
 
-    static String date(LocalDate date) {
-        return withEra(ofEra(date), date);
-    }
-
-    static String timestamp(LocalDateTime time) {
+    private static String timestamp(LocalDateTime time) {
         return withEra(SqlText.appendTime(ofEra(time.toLocalDate()), time.toLocalTime()), time.toLocalDate());
     }
 
-    static String timestamp(OffsetDateTime time) {
+    private static String timestamp(OffsetDateTime time) {
         OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
         return withEra(
                 SqlText.appendTime(ofEra(utc.toLocalDate()), utc.toLocalTime()).append("+00"), utc.toLocalDate());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The types of PostgreSQL. Text is sent without a type, and the server reads it as a value of the column's type. */
 final class PostgresTypes implements SqlTypes {
@@ -97,15 +98,8 @@ final class PostgresTypes implements SqlTypes {
         if (value instanceof Number) {
             return column.kind() == Kind.DECIMAL && Numbers.notFinite(value) != null ? value.toString() : value;
         }
-        // The driver would send the dates before PostgreSQL's first one as -infinity.
-        if (value instanceof LocalDateTime time) {
-            return PostgresText.timestamp(time);
-        }
-        if (value instanceof OffsetDateTime time) {
-            return PostgresText.timestamp(time);
-        }
-        if (value instanceof LocalDate date) {
-            return PostgresText.date(date);
+        if (isDated(value)) {
+            return value;
         }
         if (value instanceof Boolean) {
             return column.kind() == Kind.BOOLEAN ? value : value.toString();
@@ -118,6 +112,16 @@ final class PostgresTypes implements SqlTypes {
             throw new ValueException("is bytes, which a column of type " + column.name() + " can't hold");
         }
         return value instanceof Temporal || value instanceof Duration ? value.toString() : value;
+    }
+
+    /** The driver would send the dates before PostgreSQL's first one as -infinity. */
+    @Override
+    public @Nullable Object parameter(@Nullable Object value) {
+        return value != null && isDated(value) ? PostgresText.of(value) : value;
+    }
+
+    private static boolean isDated(Object value) {
+        return value instanceof LocalDateTime || value instanceof OffsetDateTime || value instanceof LocalDate;
     }
 
     private static String checked(ColumnType column, String text) throws ValueException {

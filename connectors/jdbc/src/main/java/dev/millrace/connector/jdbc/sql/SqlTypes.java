@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sql;
 import dev.millrace.connector.values.ValueException;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The column types of one kind of database: their declarations, and the values that its driver takes for them. */
 public interface SqlTypes {
@@ -50,6 +51,11 @@ public interface SqlTypes {
      * @throws ValueException when the database would change it
      */
     Object driverValue(ColumnType column, Object value) throws ValueException;
+
+    /** Returns a {@link #driverValue} as a statement's parameter. */
+    default @Nullable Object parameter(@Nullable Object value) {
+        return value;
+    }
 
     /** Returns the SQL for a column's default value: a number, a boolean, text or bytes. */
     default String literal(Object value) {

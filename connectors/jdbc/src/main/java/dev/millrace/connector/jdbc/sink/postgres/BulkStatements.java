@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bulk statements of one transaction. They send each value as text, which the server reads as it reads a parameter. They
- * need no further right and leave nothing in the session, so they work behind a pooler. Each transaction looks at its tables
- * again, since COPY would silently ignore a rule that is added while the sink runs.
+ * The bulk statements of one transaction. They store each value as a parameter would be stored. They need no further right
+ * and leave nothing in the session, so they work behind a pooler. Each transaction looks at its tables again, since COPY would
+ * silently ignore a rule that is added while the sink runs.
  */
 public final class BulkStatements {
 
@@ -71,7 +71,7 @@ public final class BulkStatements {
         String name = dialect.quote(target.table());
         String columns = target.names().stream().map(dialect::quote).collect(Collectors.joining(", ", "(", ")"));
         switch (action) {
-            case INSERT -> CopyStream.send(connection, "COPY " + name + " " + columns + " FROM STDIN", rows);
+            case INSERT -> copy(table.binaryCopy(target), name + " " + columns, rows);
             case DELETE ->
                 sendArrays("DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")", rows);
             default ->
@@ -81,6 +81,14 @@ public final class BulkStatements {
                         rows);
         }
         return true;
+    }
+
+    private void copy(@Nullable BinaryCopy binary, String columns, List<Row> rows) throws SQLException {
+        if (binary != null && binary.takes(rows)) {
+            binary.send(connection, columns, rows);
+        } else {
+            TextCopy.send(connection, columns, rows);
+        }
     }
 
     private BulkTable table(TableName name) throws SQLException {

@@ -100,7 +100,7 @@ public final class ForeignKeys {
             int parameter = 1;
             for (Link link : alike) {
                 for (Object value : link.values().values()) {
-                    query.setObject(parameter++, value);
+                    query.setObject(parameter++, dialect.types().parameter(value));
                 }
             }
             try (ResultSet found = query.executeQuery()) {
