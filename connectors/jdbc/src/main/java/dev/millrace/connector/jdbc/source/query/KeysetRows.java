@@ -55,25 +55,22 @@ public final class KeysetRows implements SortedRows {
         Page page = session.inSnapshot(connection -> {
             Selection selection = relations.select(connection, queries.relation(), heap.fetchBytes());
             if (selection.isPadded() && !needsPadding) {
-                Page narrow = page(connection, selection.unpadded(), range, limit, (key, bytes) -> {
-                    needsPadding = true;
-                    return false;
-                });
+                Page narrow = page(connection, selection.unpadded(), range, limit);
+                needsPadding = narrow.endsWithUnreadRow();
                 if (!needsPadding) {
                     return narrow;
                 }
             }
-            return page(connection, selection, range, limit, (key, bytes) -> false);
+            return page(connection, selection, range, limit);
         });
         return new Page(page.rows(), page.hasMore() || page.rows().size() == limit);
     }
 
-    private Page page(Connection connection, Selection selection, Range range, int limit, PageReader.Gate gate)
-            throws SQLException {
+    private Page page(Connection connection, Selection selection, Range range, int limit) throws SQLException {
         return session.execute(
                 connection, queries.page(selection, range, limit), selection.fetchRows(), result -> new PageReader(
                                 result, selection, queries, reader)
-                        .read(heap.pageBytes(), gate));
+                        .read(heap.pageBytes(), (key, bytes) -> false));
     }
 
     @Override

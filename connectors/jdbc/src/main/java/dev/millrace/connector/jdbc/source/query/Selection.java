@@ -25,12 +25,15 @@ import java.util.stream.Stream;
  *
  * @param measured the columns that count towards a row's size
  * @param widthBytes the size of the measured columns for which a row of a fetch has room
+ * @param pads whether to use padding where the database has it
  */
-record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, long widthBytes, long fetchBytes) {
+record Selection(
+        List<Column> columns, Set<Column> measured, Transfer transfer, long widthBytes, long fetchBytes, boolean pads) {
 
     private static final int PADDING_BYTES = 1 << 10;
     private static final int BATCHED_ROW_BYTES = 16 << 10;
     private static final String PADDING = Relation.ALIAS + ".millrace_padding";
+    private static final String SIZE = Relation.ALIAS + ".millrace_size";
 
     /** @param sql selects the value in the form that the dialect reads */
     record Column(ResultColumn described, String sql, ColumnSize size) {}
@@ -49,25 +52,25 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
         while (!measured.isEmpty() && measured.get(0).size().bytesMax() <= roomBytes) {
             roomBytes -= measured.remove(0).size().bytesMax();
         }
-        return new Selection(columns, Set.copyOf(measured), transfer, widthBytes, fetchBytes);
+        return new Selection(columns, Set.copyOf(measured), transfer, widthBytes, fetchBytes, true);
     }
 
     /** Returns whether wide rows lack their values. */
     boolean leavesWideRowsOut() {
-        return !measured.isEmpty() && (transfer == Transfer.STREAM || transfer == Transfer.BATCHES);
+        return !measured.isEmpty() && transfer != Transfer.IN_PROCESS && !isPadded();
     }
 
     boolean isPadded() {
-        return transfer == Transfer.PADDED_BATCHES && !measured.isEmpty();
+        return pads && transfer == Transfer.PADDED_BATCHES && !measured.isEmpty();
     }
 
     /** Returns the selection that leaves out the rows which would be padded. */
     Selection unpadded() {
-        return new Selection(columns, measured, Transfer.BATCHES, widthBytes, fetchBytes);
+        return new Selection(columns, measured, transfer, widthBytes, fetchBytes, false);
     }
 
     Selection widened(long rowBytes) {
-        return new Selection(columns, measured, transfer, Math.max(widthBytes, rowBytes), fetchBytes);
+        return new Selection(columns, measured, transfer, Math.max(widthBytes, rowBytes), fetchBytes, pads);
     }
 
     /** Returns the limit that the columns' types set for a row. */
@@ -113,14 +116,21 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
         if (isPadded()) {
             return padded(keys, from);
         }
-        Stream<String> values = transfer == Transfer.IN_PROCESS
-                ? Stream.of(Relation.ALIAS + ".*")
-                : values(size() + " <= " + widthBytes);
+        if (transfer == Transfer.PADDED_BATCHES && !measured.isEmpty()) {
+            // PostgreSQL would measure the whole row again for each column. Other databases would store the subquery.
+            return narrow(keys, SIZE)
+                    .plus(" FROM (SELECT *, " + size() + " AS millrace_size")
+                    .plus(from)
+                    .plus(") " + Relation.ALIAS);
+        }
+        return narrow(keys, size()).plus(from);
+    }
+
+    private Sql narrow(List<String> keys, String size) {
         return select(
-                        values,
-                        keys.stream(),
-                        measured.isEmpty() ? Stream.of() : Stream.of(onlyIf(size() + " > " + widthBytes, size())))
-                .plus(from);
+                transfer == Transfer.IN_PROCESS ? Stream.of(Relation.ALIAS + ".*") : values(size + " <= " + widthBytes),
+                keys.stream(),
+                measured.isEmpty() ? Stream.of() : Stream.of(onlyIf(size + " > " + widthBytes, size)));
     }
 
     private Sql padded(List<String> keys, Sql from) {
@@ -172,7 +182,7 @@ record Selection(List<Column> columns, Set<Column> measured, Transfer transfer, 
 
     /** Moves from the report of a wide row to its values. */
     void enterWideRow(ResultSet result, int lastColumn) throws SQLException {
-        if (transfer == Transfer.PADDED_BATCHES) {
+        if (isPadded()) {
             next(result, lastColumn);
         }
     }

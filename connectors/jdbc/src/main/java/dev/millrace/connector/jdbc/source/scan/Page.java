@@ -11,6 +11,10 @@ import java.util.Map;
  */
 public record Page(List<Row> rows, boolean hasMore) {
 
+    public boolean endsWithUnreadRow() {
+        return !rows.isEmpty() && rows.get(rows.size() - 1).isUnread();
+    }
+
     /** Returns the page without a last group that may go on behind it. The next page begins after a key, not within one. */
     Page wholeGroups() {
         return hasMore ? first(lastGroupStart()) : this;

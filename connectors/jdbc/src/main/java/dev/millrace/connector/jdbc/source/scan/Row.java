@@ -12,4 +12,9 @@ public record Row(Key key, Struct value) {
     public static Row unread(Key key) {
         return new Row(key, UNREAD);
     }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean isUnread() {
+        return value == UNREAD;
+    }
 }
