@@ -32,6 +32,10 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
 
     private static final Instant LAST = Instant.parse("9999-12-31T00:00:00Z");
 
+    public TypeMapping {
+        zone = zone.normalized();
+    }
+
     /** Returns the mapping whose fields have no stand-ins for values. */
     TypeMapping exact() {
         return new TypeMapping(NumericMapping.NONE, TimestampGranularity.EXACT, zone);
@@ -99,6 +103,9 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
             return ofInstant.apply(zoned.toInstant());
         }
         if (value instanceof LocalDateTime local) {
+            if (zone instanceof ZoneOffset offset) {
+                return ofInstant.apply(local.toInstant(offset));
+            }
             ZonedDateTime zoned = local.atZone(zone);
             Object converted = ofInstant.apply(zoned.toInstant());
             return zoned.toLocalDateTime().equals(local) ? converted : changed(converted, Loss.SKIPPED_TIME);
