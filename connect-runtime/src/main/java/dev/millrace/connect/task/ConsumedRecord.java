@@ -72,6 +72,24 @@ final class ConsumedRecord extends SinkRecord {
         return new TopicPartition(position.topic(), position.partition());
     }
 
+    /** Returns the record without the consumed one. */
+    SinkRecord plain() {
+        return new SinkRecord(
+                topic(),
+                kafkaPartition(),
+                keySchema(),
+                key(),
+                valueSchema(),
+                value(),
+                kafkaOffset(),
+                timestamp(),
+                timestampType(),
+                headers(),
+                originalTopic(),
+                originalKafkaPartition(),
+                originalKafkaOffset());
+    }
+
     @Override
     public SinkRecord newRecord(
             String topic,

@@ -85,6 +85,15 @@ final class SinkBatch {
         return records;
     }
 
+    /** Returns a copy for the connector. It may hold the records for long, and only a report needs their consumed bytes. */
+    List<SinkRecord> toPut() {
+        List<SinkRecord> copy = new ArrayList<>(records.size());
+        for (ConsumedRecord record : records) {
+            copy.add(settings.reportsErrants() ? record : record.plain());
+        }
+        return copy;
+    }
+
     /** Drops the records of a partition that is read again. */
     void drop(TopicPartition partition) {
         records.removeIf(record -> record.readFrom().equals(partition));

@@ -1,7 +1,6 @@
 package dev.millrace.connect.task;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -233,7 +232,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void put() {
         try {
-            instance.task().put(new ArrayList<>(batch.records()));
+            instance.task().put(batch.toPut());
             settings.errors().throwIfRefused();
         } catch (RetriableException e) {
             throw e;

@@ -42,6 +42,7 @@ class WorkerSinkTaskTest {
     private final TreeSet<String> topicsInUse = new TreeSet<>();
     private CompletableFuture<?> report = CompletableFuture.completedFuture(null);
     private boolean tolerant;
+    private boolean reports = true;
     private WorkerSinkTask workerTask;
     private long nextOffset;
 
@@ -61,7 +62,8 @@ class WorkerSinkTaskTest {
         JsonConverter values = new JsonConverter();
         values.configure(Map.of("schemas.enable", "false"), false);
         workerTask = new WorkerSinkTask(
-                new SinkTaskSettings(ID, task, Map.of("topics", "lines"), errors, counters, true, COMMIT_INTERVAL_MS),
+                new SinkTaskSettings(
+                        ID, task, Map.of("topics", "lines"), errors, counters, reports, COMMIT_INTERVAL_MS),
                 consumer,
                 new Transformations<>(links),
                 new Converters(keys, values, new SimpleHeaderConverter()),
@@ -103,6 +105,22 @@ class WorkerSinkTaskTest {
 
     @Nested
     class that_reads {
+
+        @Test
+        void puts_records_without_their_bytes_if_no_report_needs_them() {
+            reports = false;
+            build();
+            start();
+            arrive("1", "2");
+            step();
+
+            SinkRecord record = task.records.get(1);
+            assertThat(record).isExactlyInstanceOf(SinkRecord.class);
+            assertThat(record.value()).isEqualTo(2L);
+            assertThat(record.originalTopic()).isEqualTo("lines");
+            assertThat(record.originalKafkaPartition()).isZero();
+            assertThat(record.originalKafkaOffset()).isEqualTo(1);
+        }
 
         @Test
         void opens_its_partitions_and_puts_what_comes() {
