@@ -27,7 +27,12 @@ public final class GroupedPolls implements SourceDelivery {
     static final long TRANSACTION_MS_MAX = 200;
 
     /** A poll that is under way at two alarms in a row counts as blocked. */
-    static final long ALARM_MS = 20;
+    static final long ALARM_MS_MIN = 20;
+
+    /** Alarms come later in a long backlog, whose source may pause to read its next page. */
+    static final long ALARM_MS_MAX = TRANSACTION_MS_MAX / 2;
+
+    private static final int RECORDS_PER_ALARM_MS = 200;
 
     private final ExactlyOnceDelivery delivery;
     private final TaskClock clock;
@@ -105,7 +110,8 @@ public final class GroupedPolls implements SourceDelivery {
         if (!alarmSet) {
             alarmSet = true;
             long batchesBefore = batches;
-            alarm.after(ALARM_MS, () -> onAlarm(batchesBefore));
+            long delayMs = Math.max(ALARM_MS_MIN, Math.min(quickRecords / RECORDS_PER_ALARM_MS, ALARM_MS_MAX));
+            alarm.after(delayMs, () -> onAlarm(batchesBefore));
         }
     }
 

@@ -34,6 +34,7 @@ class GroupedPollsTest {
     private final Map<String, Integer> offset = new HashMap<>(Map.of("line", 0));
 
     private Supplier<List<SourceRecord>> nextPoll;
+    private long alarmMs;
     private GroupedPolls grouped;
     private WorkerSourceTask workerTask;
 
@@ -86,7 +87,10 @@ class GroupedPollsTest {
                         new TransactionRequests(),
                         Duration.ZERO),
                 harness.clock,
-                (delayMs, work) -> alarms.add(work));
+                (delayMs, work) -> {
+                    alarmMs = delayMs;
+                    alarms.add(work);
+                });
         grouped.prepare();
         workerTask = harness.workerTask(settings, grouped);
     }
@@ -170,6 +174,20 @@ class GroupedPollsTest {
             poll(100, 1);
 
             assertThat(commits()).containsExactly(1_000, 1_300);
+        }
+
+        @Test
+        void waits_longer_for_a_poll_only_while_the_backlog_is_long() {
+            assertThat(alarmMs).isEqualTo(GroupedPolls.ALARM_MS_MIN);
+
+            poll(30_000, 1);
+            alarms.remove().run();
+            assertThat(alarmMs).isEqualTo(GroupedPolls.ALARM_MS_MAX);
+
+            poll(() -> null);
+            alarms.remove().run();
+            holdTwoPolls();
+            assertThat(alarmMs).isEqualTo(GroupedPolls.ALARM_MS_MIN);
         }
 
         @Test
