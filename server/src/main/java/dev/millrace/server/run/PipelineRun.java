@@ -282,12 +282,18 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
-    /** Starts the connectors. Without any, no worker is needed. */
-    private static Supplier<WorkerProgress> start(Map<String, Map<String, String>> connectors, MillraceServer server) {
+    /** Starts the connectors, and removes those of an earlier run that the file lacks. Without any, no worker is needed. */
+    private Supplier<WorkerProgress> start(Map<String, Map<String, String>> connectors, MillraceServer server) {
         if (connectors.isEmpty()) {
             return () -> new WorkerProgress(List.of(), List.of(), List.of());
         }
         ConnectWorker worker = server.connectWorker();
+        for (String name : worker.connectors()) {
+            if (!connectors.containsKey(name)) {
+                worker.delete(name);
+                console.line("removed connector " + name + ", which the pipeline no longer has; its offsets stay");
+            }
+        }
         connectors.forEach(worker::put);
         return worker::progress;
     }

@@ -23,6 +23,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,6 +157,20 @@ class RunCommandTest {
                     .asString()
                     .contains("sink write reads topic ordres", "did you mean orders?");
         }
+    }
+
+    @Test
+    @Timeout(120)
+    void removes_a_connector_that_was_renamed() throws IOException {
+        String pipeline =
+                "connectors: {read: {%s, to: orders, count: 1}, write: {%s, topics: orders}}".formatted(SOURCE, SINK);
+        assertThat(run(pipeline)).as("%s", err).isZero();
+
+        assertThat(run(pipeline.replace("write:", "store:"))).as("%s", err).isZero();
+
+        assertThat(out + "" + err)
+                .contains("removed connector write,", "store: 1 record written")
+                .doesNotContain("write: ");
     }
 
     @ParameterizedTest
