@@ -41,6 +41,9 @@ public final class PipelineRun implements AutoCloseable {
     /** The time between two reads of the parts' counters in a run that ends by itself. */
     private static final long FINITE_TICK_MS = 20;
 
+    /** While the sources have records, that time grows to a hundredth of the run's, within this limit. */
+    private static final long LOAD_TICK_MS_MAX = 100;
+
     /** The admin client pauses this long in each description of a classic group. Kafka's default is 100. */
     private static final int OWN_BROKER_RETRY_BACKOFF_MS = 2;
 
@@ -313,7 +316,9 @@ public final class PipelineRun implements AutoCloseable {
     private Optional<List<Finding>> follow(
             PipelinePart part, MillraceServer server, Supplier<Progress> snapshots, RunWatch watch, boolean untilDone)
             throws InterruptedException {
+        long startedMs = System.currentTimeMillis();
         long shownAtMs = 0;
+        long tickMs = TICK_MS;
         do {
             Progress progress = snapshots.get();
             progress.requireNoFailure();
@@ -333,10 +338,12 @@ public final class PipelineRun implements AutoCloseable {
                     requireStorage(server);
                     return findings;
                 }
+                long loadTickMs = Math.min((nowMs - startedMs) / 100, LOAD_TICK_MS_MAX);
+                tickMs = inputHasEnded ? FINITE_TICK_MS : Math.max(FINITE_TICK_MS, loadTickMs);
             } else {
                 watch.warnOfMissingTopics(progress, nowMs);
             }
-        } while (!stop.await(untilDone ? FINITE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
+        } while (!stop.await(tickMs, TimeUnit.MILLISECONDS));
         return Optional.empty();
     }
 
