@@ -3,12 +3,14 @@ package dev.millrace.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the simulated cluster. See docs/design/simulation.md for the properties. */
+@Tag("long")
 class ClusterSimulationTest {
     private static final int SEEDS = 4;
 

@@ -17,7 +17,9 @@ import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("long")
 class ElasticsearchSinkContractTest extends SinkConnectorContract {
 
     private static final ObjectMapper JSON = new ObjectMapper();

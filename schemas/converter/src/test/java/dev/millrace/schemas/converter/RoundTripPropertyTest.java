@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.kafka.connect.data.Field;
@@ -26,6 +27,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 
+@Tag("long")
 class RoundTripPropertyTest {
 
     @Property(seed = "1", tries = 1_000, shrinking = ShrinkingMode.OFF)
