@@ -246,7 +246,7 @@ public final class PipelineRun implements AutoCloseable {
                         server.schemaRegistryUrl().orElse(null),
                         data));
             }
-            Supplier<WorkerProgress> worker = start(part.connectors(), server);
+            Supplier<WorkerProgress> worker = start(part, server);
             Supplier<Progress> progress = () -> new Progress(
                     part.whole(),
                     worker.get(),
@@ -285,20 +285,28 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
-    /** Starts the connectors, and removes those of an earlier run that the file lacks. Without any, no worker is needed. */
-    private Supplier<WorkerProgress> start(Map<String, Map<String, String>> connectors, MillraceServer server) {
-        if (connectors.isEmpty()) {
+    /** Starts the connectors. Without any, no worker is needed. */
+    private Supplier<WorkerProgress> start(PipelinePart part, MillraceServer server) {
+        if (part.connectors().isEmpty()) {
             return () -> new WorkerProgress(List.of(), List.of(), List.of());
         }
         ConnectWorker worker = server.connectWorker();
+        removeFormerConnectors(part, worker);
+        part.connectors().forEach(worker::put);
+        return worker::progress;
+    }
+
+    /** A config topic that the user has named may hold the connectors of others. */
+    private void removeFormerConnectors(PipelinePart part, ConnectWorker worker) {
+        if (!worker.settings().configTopic().name().equals(RunServerConfig.configTopic(part))) {
+            return;
+        }
         for (String name : worker.connectors()) {
-            if (!connectors.containsKey(name)) {
+            if (!part.connectors().containsKey(name)) {
                 worker.delete(name);
                 console.line("removed connector " + name + ", which the pipeline no longer has; its offsets stay");
             }
         }
-        connectors.forEach(worker::put);
-        return worker::progress;
     }
 
     private Admin admin(BrokerAccess brokers) {

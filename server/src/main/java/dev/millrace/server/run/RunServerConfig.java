@@ -70,14 +70,14 @@ final class RunServerConfig {
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
         }
-        String group = "millrace-" + part.whole().name();
+        String group = group(part);
         settings.put("connect.group.id", group);
         // A run watches its tasks in this process, and ends at a failure. Its worker's id is the same after a crash.
         settings.put("connect.group.enable", "false");
         settings.put("connect.auto.restart.max.attempts", "0");
         settings.put("connect.rest.advertised.host.name", "127.0.0.1");
         settings.put("connect.rest.advertised.port", "8083");
-        String configTopic = part.configTopic(group);
+        String configTopic = configTopic(part);
         Topics.requireValid("--only", configTopic); // The worker's topics then contain the names of the connectors.
         settings.put("connect.config.storage.topic", configTopic);
         settings.put("connect.offset.storage.topic", group + "-offsets");
@@ -90,5 +90,14 @@ final class RunServerConfig {
         // A misspelt topic of a sink must stay missing, to be noticed.
         settings.put("connect.consumer.allow.auto.create.topics", "false");
         return ServerConfig.of(settings, ServerConfig.parseOverrides(options.overrides()));
+    }
+
+    /** Returns the topic with the connectors' configs, unless an override names another. */
+    static String configTopic(PipelinePart part) {
+        return part.configTopic(group(part));
+    }
+
+    private static String group(PipelinePart part) {
+        return "millrace-" + part.whole().name();
     }
 }

@@ -173,6 +173,18 @@ class RunCommandTest {
                 .doesNotContain("write: ");
     }
 
+    @Test
+    void removes_nothing_from_a_config_topic_that_the_user_has_named() throws IOException {
+        String shared = "--override=connect.config.storage.topic=shared";
+        String pipeline = "connectors: {read: {%s, to: orders, count: 1}}".formatted(SOURCE);
+        assertThat(run(pipeline, shared)).as("%s", err).isZero();
+
+        // Its failure ends the run, which would wait for the other connector.
+        run("connectors: {other: {%s, to: letters, count: 1, width: 2000000}}".formatted(SOURCE), shared);
+
+        assertThat(out + "" + err).contains("task other-0 failed").doesNotContain("removed connector");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"enabled", "disabled"})
     void names_a_record_that_is_too_large(String exactlyOnce) throws IOException {
