@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the settings of the server that a run starts: a complete node, or a Connect worker for another cluster. */
@@ -20,6 +21,14 @@ final class RunServerConfig {
 
     /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
     private static final int FINITE_FETCH_WAIT_MS = 100;
+
+    /** The run's own broker shares its cores, so a request costs twice. The worker's limits for all partitions stay. */
+    private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
+
+    private static final int OWN_BROKER_PARTITION_FETCH_BYTES = 4 * OWN_BROKER_BATCH_BYTES;
+
+    /** Each partition takes a whole batch of the heap. */
+    private static final int LARGE_BATCH_PARTITIONS_MAX = 16;
 
     private RunServerConfig() {}
 
@@ -61,6 +70,12 @@ final class RunServerConfig {
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
+            if (hasFewPartitions(part)) {
+                settings.put("connect.producer.batch.size", Integer.toString(OWN_BROKER_BATCH_BYTES));
+                settings.put(
+                        "connect.consumer.max.partition.fetch.bytes",
+                        Integer.toString(OWN_BROKER_PARTITION_FETCH_BYTES));
+            }
             if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             }
@@ -90,6 +105,13 @@ final class RunServerConfig {
         // A misspelt topic of a sink must stay missing, to be noticed.
         settings.put("connect.consumer.allow.auto.create.topics", "false");
         return ServerConfig.of(settings, ServerConfig.parseOverrides(options.overrides()));
+    }
+
+    private static boolean hasFewPartitions(PipelinePart part) {
+        return part.whole().topics().values().stream()
+                        .mapToLong(topic -> Objects.requireNonNullElse(topic.partitions(), 1))
+                        .sum()
+                <= LARGE_BATCH_PARTITIONS_MAX;
     }
 
     /** Returns the topic with the connectors' configs, unless an override names another. */

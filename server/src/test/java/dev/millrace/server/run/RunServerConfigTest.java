@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Test;
 class RunServerConfigTest {
 
     private static Map<String, String> worker(boolean finite, boolean untilDone) {
+        return worker(finite, untilDone, Map.of());
+    }
+
+    private static Map<String, String> worker(boolean finite, boolean untilDone, Map<String, Pipeline.Topic> topics) {
         var pipeline = new Pipeline(
                 "orders",
                 Path.of("/p"),
@@ -20,7 +24,7 @@ class RunServerConfigTest {
                 finite,
                 Format.UNSET,
                 List.of(),
-                Map.of(),
+                topics,
                 Map.of(),
                 Map.of(),
                 new Pipeline.Errors(false, List.of()),
@@ -28,6 +32,14 @@ class RunServerConfigTest {
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(options, PipelinePart.of(pipeline, Set.of()), Path.of("/data"), untilDone)
                 .connect();
+    }
+
+    @Test
+    void enlarges_batches_only_for_few_partitions() {
+        assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(16, null, Map.of()))))
+                .containsEntry("producer.batch.size", "524288");
+        assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(17, null, Map.of()))))
+                .doesNotContainKey("producer.batch.size");
     }
 
     @Test
