@@ -41,7 +41,7 @@ public final class PipelineRun implements AutoCloseable {
     /** The time between two reads of the parts' counters in a run that ends by itself. */
     private static final long FINITE_TICK_MS = 20;
 
-    /** While the sources have records, that time grows to a hundredth of the run's, within this limit. */
+    /** While the sources have records, the time between two reads grows to 1% of the run's age, up to this limit. */
     private static final long LOAD_TICK_MS_MAX = 100;
 
     /** The admin client pauses this long in each description of a classic group. Kafka's default is 100. */
@@ -304,7 +304,7 @@ public final class PipelineRun implements AutoCloseable {
         for (String name : worker.connectors()) {
             if (!part.connectors().containsKey(name)) {
                 worker.delete(name);
-                console.line("removed connector " + name + ", which the pipeline no longer has; its offsets stay");
+                console.line("removed connector " + name + ", which is not in the pipeline; its offsets stay");
             }
         }
     }

@@ -22,7 +22,7 @@ final class RunServerConfig {
     /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
     private static final int FINITE_FETCH_WAIT_MS = 100;
 
-    /** The run's own broker shares its cores, so a request costs twice. The worker's limits for all partitions stay. */
+    /** The run pays for both ends of each request to its own broker. The limits of buffers and whole fetches still apply. */
     private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
 
     private static final int OWN_BROKER_PARTITION_FETCH_BYTES = 4 * OWN_BROKER_BATCH_BYTES;

@@ -43,9 +43,9 @@ final class BinaryCopy {
         return true;
     }
 
-    /** @param columns the quoted table with its list of columns */
-    void send(Connection connection, String columns, List<Row> rows) throws SQLException {
-        try (CopyStream out = new CopyStream(connection, "COPY " + columns + " FROM STDIN (FORMAT binary)")) {
+    /** @param into the quoted table with its list of columns */
+    void send(Connection connection, String into, List<Row> rows) throws SQLException {
+        try (CopyStream out = new CopyStream(connection, "COPY " + into + " FROM STDIN (FORMAT binary)")) {
             out.write(HEADER, 0, HEADER.length);
             for (Row row : rows) {
                 row(row.values(), out);

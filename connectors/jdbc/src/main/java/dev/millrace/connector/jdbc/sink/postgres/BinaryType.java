@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.Oid;
 
 /**
- * The types whose binary form the sink writes. Each takes only values that the server stores as it would store their text. It
- * checks lengths and precisions in both forms.
+ * The types whose binary form the sink writes. Each takes only values that the server stores as it would store their text. The
+ * server checks lengths and precisions in both forms.
  */
 enum BinaryType {
     BOOLEAN,
@@ -85,9 +85,9 @@ enum BinaryType {
             case TEXT, JSONB -> value instanceof String;
             case BYTEA -> value instanceof byte[];
             case UUID -> value instanceof String text && isUuid(text);
-            case DATE -> value instanceof LocalDate date && isCommon(date);
-            case TIMESTAMP -> value instanceof LocalDateTime time && isCommon(time);
-            case TIMESTAMP_WITH_ZONE -> value instanceof OffsetDateTime time && isCommon(time.toLocalDateTime());
+            case DATE -> value instanceof LocalDate date && isInRange(date);
+            case TIMESTAMP -> value instanceof LocalDateTime time && isInRange(time);
+            case TIMESTAMP_WITH_ZONE -> value instanceof OffsetDateTime time && isInRange(time.toLocalDateTime());
         };
     }
 
@@ -95,12 +95,12 @@ enum BinaryType {
         return value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte;
     }
 
-    private static boolean isCommon(LocalDate date) {
+    private static boolean isInRange(LocalDate date) {
         return date.getYear() >= 1 && date.getYear() <= YEAR_MAX;
     }
 
-    private static boolean isCommon(LocalDateTime time) {
-        return isCommon(time.toLocalDate()) && time.get(NANO_OF_SECOND) % 1000 == 0;
+    private static boolean isInRange(LocalDateTime time) {
+        return isInRange(time.toLocalDate()) && time.get(NANO_OF_SECOND) % 1000 == 0;
     }
 
     /** Java and the server differ in which other forms they read. */

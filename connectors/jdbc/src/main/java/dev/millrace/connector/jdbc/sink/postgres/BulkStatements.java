@@ -83,11 +83,11 @@ public final class BulkStatements {
         return true;
     }
 
-    private void copy(@Nullable BinaryCopy binary, String columns, List<Row> rows) throws SQLException {
+    private void copy(@Nullable BinaryCopy binary, String into, List<Row> rows) throws SQLException {
         if (binary != null && binary.takes(rows)) {
-            binary.send(connection, columns, rows);
+            binary.send(connection, into, rows);
         } else {
-            TextCopy.send(connection, columns, rows);
+            TextCopy.send(connection, into, rows);
         }
     }
 

@@ -34,7 +34,7 @@ final class BulkTable {
 
     /**
      * Locks the table, so that no type changes before the transaction ends: the server would take the bytes of one type for
-     * another. A query that is named and not used needs no right.
+     * another. An unused WITH query takes the lock and needs no privilege.
      */
     private static final String LOCK = "WITH locked AS (SELECT 1 FROM %s) ";
 

@@ -14,9 +14,9 @@ final class TextCopy {
 
     private TextCopy() {}
 
-    /** @param columns the quoted table with its list of columns */
-    static void send(Connection connection, String columns, List<Row> rows) throws SQLException {
-        try (CopyStream out = new CopyStream(connection, "COPY " + columns + " FROM STDIN")) {
+    /** @param into the quoted table with its list of columns */
+    static void send(Connection connection, String into, List<Row> rows) throws SQLException {
+        try (CopyStream out = new CopyStream(connection, "COPY " + into + " FROM STDIN")) {
             for (Row row : rows) {
                 row(row.values(), out);
             }
@@ -39,10 +39,17 @@ final class TextCopy {
     private static void text(byte[] text, CopyStream out) throws SQLException {
         int start = 0;
         for (int i = 0; i < text.length; i++) {
-            byte b = text[i];
-            if (b == '\\' || b == '\n' || b == '\r' || b == '\t') {
+            char letter =
+                    switch (text[i]) {
+                        case '\\' -> '\\';
+                        case '\n' -> 'n';
+                        case '\r' -> 'r';
+                        case '\t' -> 't';
+                        default -> 0;
+                    };
+            if (letter != 0) {
                 out.write(text, start, i);
-                escape(b == '\n' ? 'n' : b == '\r' ? 'r' : b == '\t' ? 't' : '\\', out);
+                escape(letter, out);
                 start = i + 1;
             }
         }
