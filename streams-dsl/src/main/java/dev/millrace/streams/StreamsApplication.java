@@ -194,7 +194,8 @@ public final class StreamsApplication implements AutoCloseable {
                 running,
                 counters.tasksRebuilt.sum(),
                 supervisor.threadsReplaced.get(),
-                Map.copyOf(committed));
+                Map.copyOf(committed),
+                counters.droppedUnmatched.sum());
     }
 
     /**

@@ -2,7 +2,9 @@ package dev.millrace.streams;
 
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KStream;
-import dev.millrace.streams.plan.TopologyGraph;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.stage.TopologyGraph;
 import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
@@ -26,6 +28,24 @@ public final class StreamsBuilder {
     /** Reads several topics. Records that are available at the same time are merged by event time. */
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
         return graph.stream(List.copyOf(topics), consumed);
+    }
+
+    /** Reads a topic as a table, with the application's default serdes. */
+    public <K, V> KTable<K, V> table(String topic) {
+        return table(topic, Consumed.with(null, null));
+    }
+
+    /** Reads a topic as a table: each record replaces the row of its key, and a null value deletes it. */
+    public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed) {
+        return table(topic, consumed, Materialized.with(null, null));
+    }
+
+    public <K, V> KTable<K, V> table(String topic, Materialized<K, V> materialized) {
+        return table(topic, Consumed.with(null, null), materialized);
+    }
+
+    public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+        return graph.table(topic, consumed, materialized);
     }
 
     /**

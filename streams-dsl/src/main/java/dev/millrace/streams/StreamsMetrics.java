@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param tasksRebuilt tasks rebuilt from committed state after an error
  * @param threadsReplaced threads replaced after an error
  * @param committedOffsets the last offset that this instance committed, for each of its input partitions
+ * @param droppedUnmatched records dropped because an inner join found no partner for them
  */
 public record StreamsMetrics(
         long consumed,
@@ -36,4 +37,42 @@ public record StreamsMetrics(
         int tasksRunning,
         long tasksRebuilt,
         long threadsReplaced,
-        Map<TopicPartition, Long> committedOffsets) {}
+        Map<TopicPartition, Long> committedOffsets,
+        long droppedUnmatched) {
+
+    /** Kept for programs built with earlier versions of the library. */
+    public StreamsMetrics(
+            long consumed,
+            long processed,
+            long produced,
+            long droppedLate,
+            long droppedInvalid,
+            long failed,
+            long deadLettered,
+            long commits,
+            long restored,
+            long restoreRemaining,
+            int tasksAssigned,
+            int tasksRunning,
+            long tasksRebuilt,
+            long threadsReplaced,
+            Map<TopicPartition, Long> committedOffsets) {
+        this(
+                consumed,
+                processed,
+                produced,
+                droppedLate,
+                droppedInvalid,
+                failed,
+                deadLettered,
+                commits,
+                restored,
+                restoreRemaining,
+                tasksAssigned,
+                tasksRunning,
+                tasksRebuilt,
+                threadsReplaced,
+                committedOffsets,
+                0);
+    }
+}

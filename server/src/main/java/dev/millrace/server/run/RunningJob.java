@@ -41,7 +41,7 @@ final class RunningJob {
                 Account.Kind.JOB,
                 metrics.processed(),
                 metrics.produced(),
-                metrics.droppedLate() + metrics.droppedInvalid(),
+                metrics.droppedLate() + metrics.droppedUnmatched() + metrics.droppedInvalid(),
                 metrics.failed(),
                 warnings.lines());
         List<StreamThread> threads = application.threads();

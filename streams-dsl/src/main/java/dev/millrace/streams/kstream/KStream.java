@@ -141,4 +141,60 @@ public interface KStream<K, V> {
     }
 
     KGroupedStream<K, V> groupByKey(Grouped<K, V> grouped);
+
+    /** Returns a table of the latest value of each key. A null value deletes the key; records with a null key are dropped and counted. */
+    default KTable<K, V> toTable() {
+        return toTable(null, Materialized.with(null, null));
+    }
+
+    default KTable<K, V> toTable(Materialized<K, V> materialized) {
+        return toTable(null, materialized);
+    }
+
+    KTable<K, V> toTable(@Nullable Named named, Materialized<K, V> materialized);
+
+    /**
+     * Joins each record with the row that the table has for its key at that moment. A later change of the table changes no result. Records with a
+     * null value are dropped and counted.
+     */
+    default <VT, VR> JoinedStream<K, V, VR> join(
+            KTable<K, VT> table, ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
+        return join(table, joiner, Joined.with(null, null));
+    }
+
+    default <VT, VR> JoinedStream<K, V, VR> join(
+            KTable<K, VT> table, ValueJoiner<? super V, ? super VT, ? extends VR> joiner, Joined<K, V> joined) {
+        return join(table, (key, value, row) -> joiner.apply(value, row), joined);
+    }
+
+    default <VT, VR> JoinedStream<K, V, VR> join(
+            KTable<K, VT> table, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
+        return join(table, joiner, Joined.with(null, null));
+    }
+
+    <VT, VR> JoinedStream<K, V, VR> join(
+            KTable<K, VT> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            Joined<K, V> joined);
+
+    /** Joins as {@link #join(KTable, ValueJoiner)} does. For a record without a row, the joiner receives null. */
+    default <VT, VR> KStream<K, VR> leftJoin(
+            KTable<K, VT> table, ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
+        return leftJoin(table, joiner, Joined.with(null, null));
+    }
+
+    default <VT, VR> KStream<K, VR> leftJoin(
+            KTable<K, VT> table, ValueJoiner<? super V, ? super VT, ? extends VR> joiner, Joined<K, V> joined) {
+        return leftJoin(table, (key, value, row) -> joiner.apply(value, row), joined);
+    }
+
+    default <VT, VR> KStream<K, VR> leftJoin(
+            KTable<K, VT> table, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
+        return leftJoin(table, joiner, Joined.with(null, null));
+    }
+
+    <VT, VR> KStream<K, VR> leftJoin(
+            KTable<K, VT> table,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            Joined<K, V> joined);
 }

@@ -34,7 +34,6 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
     }
 
     private OperatorNode operator(PlanNode node) {
-        StoreSpec store = node.step().storeOrNull();
         return new OperatorNode(
                 node.name(),
                 node.parents().stream().map(PlanNode::name).collect(Collectors.toSet()),
@@ -42,9 +41,9 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
                         ? source.topics().stream().map(this::physical).collect(Collectors.toSet())
                         : Set.of(),
                 node.step() instanceof Step.Sink sink ? Set.of(physical(sink.topic())) : Set.of(),
-                store != null && store.logged()
-                        ? Map.of(changelog(store), store.windows() == null ? "" : OperatorNode.WINDOWED)
-                        : Map.of());
+                node.step().stores().stream()
+                        .filter(StoreSpec::logged)
+                        .collect(Collectors.toMap(this::changelog, StoreSpec::layout)));
     }
 
     @Override

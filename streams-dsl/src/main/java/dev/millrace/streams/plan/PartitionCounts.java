@@ -2,18 +2,21 @@ package dev.millrace.streams.plan;
 
 import dev.millrace.streams.errors.TopologyException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the number of partitions of all topics and, from them, the tasks. Topics whose records are aggregated together
- * must have the same number; otherwise equal keys would be counted apart.
+ * Determines the number of partitions of all topics and, from them, the tasks. Topics whose records are aggregated or joined
+ * must have the same number; otherwise equal keys would not meet.
  */
 public final class PartitionCounts {
 
@@ -33,7 +36,7 @@ public final class PartitionCounts {
      */
     public static PartitionCounts resolve(TopologyPlan plan, Map<String, Integer> external) {
         var resolved = new PartitionCounts(plan, new HashMap<>(external));
-        List<Set<String>> meetings = resolved.meetings();
+        List<Meeting> meetings = resolved.meetings();
         plan.repartitionTopics().values().forEach(topic -> {
             if (topic.partitions() != null) {
                 resolved.counts.put(topic.name(), topic.partitions());
@@ -75,7 +78,7 @@ public final class PartitionCounts {
         return result;
     }
 
-    private boolean fillIn(List<Set<String>> meetings) {
+    private boolean fillIn(List<Meeting> meetings) {
         boolean changed = false;
         for (String topic : new TreeSet<>(plan.repartitionTopics().keySet())) {
             if (!counts.containsKey(topic)) {
@@ -89,20 +92,28 @@ public final class PartitionCounts {
         return changed;
     }
 
-    /**
-     * Returns the count of a topic aggregated together with this one, else that of the largest topic of the sub-topologies
-     * that write to it.
-     */
-    private @Nullable Integer countOf(String topic, List<Set<String>> meetings) {
-        for (Set<String> meeting : meetings) {
-            if (meeting.contains(topic)) {
-                for (String other : meeting) {
-                    if (counts.containsKey(other)) {
-                        return of(other);
-                    }
-                }
+    /** Returns the count of a topic that meets this one, else that of the largest topic upstream: for a join, on any of its sides. */
+    private @Nullable Integer countOf(String topic, List<Meeting> meetings) {
+        Meeting meeting = meetings.stream()
+                .filter(each -> each.topics().contains(topic))
+                .findAny()
+                .orElse(new Meeting(Set.of(topic), false));
+        for (String other : meeting.topics()) {
+            if (counts.containsKey(other)) {
+                return of(other);
             }
         }
+        Integer own = widestUpstream(topic);
+        return own == null || !meeting.joins()
+                ? own
+                : meeting.topics().stream()
+                        .map(this::widestUpstream)
+                        .filter(Objects::nonNull)
+                        .reduce(own, Math::max);
+    }
+
+    /** Returns the count of the largest input of the sub-topologies that write to the topic; null while one is not settled. */
+    private @Nullable Integer widestUpstream(String topic) {
         int widest = 0;
         for (SubTopology sub : plan.subTopologies()) {
             if (sub.sinkTopics().contains(topic)) {
@@ -117,36 +128,51 @@ public final class PartitionCounts {
         return widest;
     }
 
-    /** Returns, for each aggregate, the topics that feed it without a repartition topic between. */
-    private List<Set<String>> meetings() {
-        return plan.subTopologies().stream()
-                .flatMap(sub -> sub.nodes().stream())
-                .filter(node -> node.step().storeOrNull() != null)
-                .map(PartitionCounts::topicsAbove)
+    /** Topics that feed a store or a join without a repartition topic between, or that are linked by such topics. */
+    private record Meeting(Set<String> topics, boolean joins) {}
+
+    private List<Meeting> meetings() {
+        var meetings = new ArrayList<Meeting>();
+        for (SubTopology sub : plan.subTopologies()) {
+            for (PlanNode node : sub.nodes()) {
+                if (node.step().isJoin() || !node.step().stores().isEmpty()) {
+                    add(meetings, topicsAbove(node), node.step().isJoin());
+                }
+            }
+        }
+        return meetings;
+    }
+
+    private static void add(List<Meeting> meetings, Set<String> topics, boolean joins) {
+        List<Meeting> linked = meetings.stream()
+                .filter(each -> !Collections.disjoint(each.topics(), topics))
                 .toList();
+        meetings.removeAll(linked);
+        linked.forEach(each -> topics.addAll(each.topics()));
+        meetings.add(new Meeting(topics, joins || linked.stream().anyMatch(Meeting::joins)));
     }
 
     private static Set<String> topicsAbove(PlanNode node) {
         var topics = new LinkedHashSet<String>();
-        var open = new ArrayDeque<>(node.parents());
+        var open = new ArrayDeque<>(node.inputs());
         while (!open.isEmpty()) {
             PlanNode parent = open.pop();
             if (parent.step() instanceof Step.Source source) {
                 topics.addAll(source.topics());
             }
-            open.addAll(parent.parents());
+            open.addAll(parent.inputs());
         }
         return topics;
     }
 
-    private void requireEqual(Set<String> meeting) {
+    private void requireEqual(Meeting meeting) {
         var found = new TreeSet<String>();
-        meeting.forEach(topic -> found.add(topic + " has " + of(topic)));
-        long distinct = meeting.stream().mapToInt(this::of).distinct().count();
+        meeting.topics().forEach(topic -> found.add(topic + " has " + of(topic)));
+        long distinct = meeting.topics().stream().mapToInt(this::of).distinct().count();
         if (distinct > 1) {
-            throw new TopologyException(
-                    "Topics that are aggregated together must have equally many partitions (" + String.join(", ", found)
-                            + "): give them the same number, or call repartition() on one of the streams.");
+            throw new TopologyException("Topics that are " + (meeting.joins() ? "joined" : "aggregated together")
+                    + " must have equally many partitions (" + String.join(", ", found)
+                    + "): give them the same number, or call repartition() on one of the streams.");
         }
     }
 }

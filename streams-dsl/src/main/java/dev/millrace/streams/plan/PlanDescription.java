@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a plan in the format that tools for Kafka Streams topologies read. */
@@ -47,8 +48,10 @@ final class PlanDescription {
         if (node.step() instanceof Step.Sink sink) {
             return "Sink: " + node.name() + " (topic: " + sink.topic() + ")" + predecessors;
         }
-        @Nullable StoreSpec store = node.step().storeOrNull();
-        String stores = store == null ? "[]" : "[" + store.name() + "]";
+        List<String> stores = Stream.concat(Stream.of(node), node.step().lookups().stream())
+                .flatMap(each -> each.step().stores().stream())
+                .map(StoreSpec::name)
+                .toList();
         return "Processor: " + node.name() + " (stores: " + stores + ")" + successors + predecessors;
     }
 

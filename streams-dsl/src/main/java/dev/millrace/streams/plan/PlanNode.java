@@ -1,6 +1,7 @@
 package dev.millrace.streams.plan;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An operator of a topology.
@@ -8,6 +9,11 @@ import java.util.List;
  * @param index its position in the program; parents come before their children
  */
 public record PlanNode(int index, String name, Step step, List<PlanNode> parents) {
+
+    /** Returns the parents, and the tables that the operator reads by key. */
+    public List<PlanNode> inputs() {
+        return Stream.concat(parents.stream(), step.lookups().stream()).toList();
+    }
 
     @Override
     public boolean equals(Object other) {

@@ -1,24 +1,16 @@
 package dev.millrace.streams.plan;
 
-import dev.millrace.streams.kstream.Aggregator;
-import dev.millrace.streams.kstream.ForeachAction;
-import dev.millrace.streams.kstream.Initializer;
-import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.kstream.KeyValueMapper;
-import dev.millrace.streams.kstream.Predicate;
-import dev.millrace.streams.kstream.Reducer;
-import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.TimestampExtractor;
-import dev.millrace.streams.kstream.ValueMapperWithKey;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation of a node, as data. Types are erased: the API has checked them, and a chain of processors combines nodes of
+ * The operation of a node, as data. Types are erased: the API has checked them, and a chain of operators combines nodes of
  * different types.
  */
-public sealed interface Step {
+public sealed interface Step
+        permits Step.Source, Step.Sink, Step.SideStream, StreamStep, TableStep, WindowStep, JoinStep {
 
     /** Reads topics. A null serde or extractor means the application's default. */
     record Source(
@@ -34,55 +26,21 @@ public sealed interface Step {
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde) implements Step {}
 
-    record Filter(Predicate<Object, Object> predicate, boolean passWhen) implements Step {}
+    /** Starts a stream of the records that its parent can't use. */
+    record SideStream(Side side) implements Step {}
 
-    record Map(KeyValueMapper<Object, Object, KeyValue<?, ?>> mapper) implements Step {}
-
-    record SelectKey(KeyValueMapper<Object, Object, Object> mapper) implements Step {}
-
-    record MapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements Step {}
-
-    record FlatMap(KeyValueMapper<Object, Object, Iterable<KeyValue<?, ?>>> mapper) implements Step {}
-
-    record FlatMapValues(ValueMapperWithKey<Object, Object, Iterable<?>> mapper) implements Step {}
-
-    /** Forwards records unchanged: merge, table to stream. */
-    record PassThrough() implements Step {}
-
-    /** Drops records with a null key before a repartition topic, since they belong to no partition. */
-    record DropNullKeys() implements Step {}
-
-    record Peek(ForeachAction<Object, Object> action) implements Step {}
-
-    record Foreach(ForeachAction<Object, Object> action) implements Step {}
-
-    record TableFilter(Predicate<Object, Object> predicate, boolean passWhen) implements Step {}
-
-    record TableMapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements Step {}
-
-    /** Aggregates by key. */
-    record Aggregate(Folding folding, StoreSpec store) implements Step {}
-
-    /** Aggregates by key and window. */
-    record WindowAggregate(Folding folding, TimeWindows windows, StoreSpec store) implements Step {}
-
-    /** Adds a value to an aggregate. */
-    sealed interface Folding {
-        /** Adds one. */
-        record Counting() implements Folding {}
-
-        /** Combines the value with the aggregate. The first value is the first aggregate. */
-        record Reducing(Reducer<Object> reducer) implements Folding {}
-
-        record Aggregating(Initializer<Object> initializer, Aggregator<Object, Object, Object> aggregator)
-                implements Folding {}
+    /** Returns the stores that this step writes. */
+    default List<StoreSpec> stores() {
+        return List.of();
     }
 
-    /** Returns the store of this step, or null. */
-    default @Nullable StoreSpec storeOrNull() {
-        if (this instanceof Aggregate aggregate) {
-            return aggregate.store;
-        }
-        return this instanceof WindowAggregate aggregate ? aggregate.store : null;
+    /** Returns the tables that this step reads by key, besides its parents. They run in the same task. */
+    default List<PlanNode> lookups() {
+        return List.of();
+    }
+
+    /** Returns whether records of different inputs meet here by key. */
+    default boolean isJoin() {
+        return false;
     }
 }

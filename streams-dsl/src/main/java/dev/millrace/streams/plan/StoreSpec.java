@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The definition of a store.
  *
  * @param keySerde null for the application's default, as for {@code valueSerde}
- * @param windows null for one value per key
+ * @param windows null unless the store keeps one value per key and window of a fixed size
+ * @param layout names the form of the changelog's records, so that a changed topology never continues a store of another kind
  */
 public record StoreSpec(
         String name,
@@ -19,9 +20,34 @@ public record StoreSpec(
         @Nullable TimeWindows windows,
         boolean logged,
         Map<String, String> topicConfig,
-        boolean cached) {
+        boolean cached,
+        String layout) {
 
-    static StoreSpec of(String name, Materialized<?, ?> materialized, @Nullable TimeWindows windows) {
+    /** Defines a store of one value per key, or per key and window. */
+    public StoreSpec(
+            String name,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            @Nullable TimeWindows windows,
+            boolean logged,
+            Map<String, String> topicConfig,
+            boolean cached) {
+        this(
+                name,
+                keySerde,
+                valueSerde,
+                windows,
+                logged,
+                topicConfig,
+                cached,
+                windows == null ? "" : OperatorNode.WINDOWED);
+    }
+
+    public StoreSpec withLayout(String other) {
+        return new StoreSpec(name, keySerde, valueSerde, windows, logged, topicConfig, cached, other);
+    }
+
+    public static StoreSpec of(String name, Materialized<?, ?> materialized, @Nullable TimeWindows windows) {
         return new StoreSpec(
                 name,
                 materialized.keySerde(),

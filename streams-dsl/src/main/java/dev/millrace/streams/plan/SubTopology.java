@@ -1,6 +1,5 @@
 package dev.millrace.streams.plan;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,13 +35,6 @@ public record SubTopology(int id, List<PlanNode> nodes) {
     }
 
     public List<StoreSpec> stores() {
-        var stores = new ArrayList<StoreSpec>();
-        for (PlanNode node : nodes) {
-            StoreSpec store = node.step().storeOrNull();
-            if (store != null) {
-                stores.add(store);
-            }
-        }
-        return stores;
+        return nodes.stream().flatMap(node -> node.step().stores().stream()).toList();
     }
 }

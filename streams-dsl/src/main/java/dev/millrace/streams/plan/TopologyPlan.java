@@ -8,14 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /** A complete topology as data. Internal topics are named without the application's id; {@link InternalTopics} adds it. */
-public record TopologyPlan(List<SubTopology> subTopologies, Map<String, RepartitionTopic> repartitionTopics) {
+public record TopologyPlan(
+        List<SubTopology> subTopologies, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
 
-    static TopologyPlan of(List<PlanNode> nodes, Map<String, RepartitionTopic> repartitionTopics) {
+    public static TopologyPlan of(
+            List<PlanNode> nodes, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
         int[] group = new int[nodes.size()];
         for (PlanNode node : nodes) {
             group[node.index()] = node.index();
-            for (PlanNode parent : node.parents()) {
-                unite(group, node.index(), parent.index());
+            for (PlanNode input : node.inputs()) {
+                unite(group, node.index(), input.index());
             }
         }
         var grouped = new LinkedHashMap<Integer, List<PlanNode>>();
@@ -27,7 +29,7 @@ public record TopologyPlan(List<SubTopology> subTopologies, Map<String, Repartit
         for (List<PlanNode> members : grouped.values()) {
             subTopologies.add(new SubTopology(subTopologies.size(), List.copyOf(members)));
         }
-        return new TopologyPlan(List.copyOf(subTopologies), Map.copyOf(repartitionTopics));
+        return new TopologyPlan(List.copyOf(subTopologies), Map.copyOf(repartitionTopics), time);
     }
 
     /** Returns the topics that must exist before the application starts. */

@@ -1,4 +1,4 @@
-/** Turns the calls of the API into a plan: sub-topologies, tasks, internal topics, and the assignment of tasks. */
+/** Describes a topology as data: steps, sub-topologies, tasks, internal topics, and the assignment of tasks. */
 @Deterministic
 package dev.millrace.streams.plan;
 

@@ -4,16 +4,16 @@ import dev.millrace.streams.plan.SerdeUse;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Deserializes the records of one partition for a {@link ProcessorChain}. */
+/** Deserializes the records of one partition for an {@link OperatorChain}. */
 @SuppressWarnings("NullAway") // Keys and values may be null, and user functions receive them as they are.
 final class ChainSource implements TaskGraph.Source {
 
-    private final SourceProcessor source;
+    private final SourceOperator source;
     private final TaskContext context;
     private @Nullable Object key;
     private @Nullable Object value;
 
-    ChainSource(SourceProcessor source, TaskContext context) {
+    ChainSource(SourceOperator source, TaskContext context) {
         this.source = source;
         this.context = context;
     }
@@ -40,7 +40,7 @@ final class ChainSource implements TaskGraph.Source {
             }
             return timestampMs;
         } catch (RuntimeException e) {
-            context.extractionFailed(record, source.name, key, value, e);
+            context.extractionFailed(record, source.name(), key, value, e);
             return InputQueue.NO_TIMESTAMP;
         }
     }

@@ -10,6 +10,8 @@ public final class Counters {
     public final LongAdder produced = new LongAdder();
     /** Records dropped because their window was closed. */
     public final LongAdder droppedLate = new LongAdder();
+    /** Records dropped because an inner join found no partner for them. */
+    public final LongAdder droppedUnmatched = new LongAdder();
     /** Records dropped for a null key, a null value to be aggregated, or a negative timestamp. */
     public final LongAdder droppedInvalid = new LongAdder();
     /** Records dropped because they failed and the policy is to continue. */

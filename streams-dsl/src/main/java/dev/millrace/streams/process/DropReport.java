@@ -11,6 +11,7 @@ final class DropReport {
     private static final long INTERVAL_MS = 10_000;
 
     long late;
+    long unmatched;
     long invalid;
     long failed;
     String lastFailure = "";
@@ -18,7 +19,7 @@ final class DropReport {
     private long nextReportMs = Long.MIN_VALUE;
 
     void maybeReport(TaskId task, long nowMs) {
-        long total = late + invalid + failed;
+        long total = late + unmatched + invalid + failed;
         if (total == reported || nowMs < nextReportMs) {
             return;
         }
@@ -26,14 +27,15 @@ final class DropReport {
         nextReportMs = nowMs + INTERVAL_MS;
         if (failed > 0) {
             LOG.warn(
-                    "Records left out: task={} late={} invalid={} failed={} lastFailure={}",
+                    "Records left out: task={} late={} unmatched={} invalid={} failed={} lastFailure={}",
                     task,
                     late,
+                    unmatched,
                     invalid,
                     failed,
                     lastFailure);
         } else {
-            LOG.warn("Records left out: task={} late={} invalid={}", task, late, invalid);
+            LOG.warn("Records left out: task={} late={} unmatched={} invalid={}", task, late, unmatched, invalid);
         }
     }
 }

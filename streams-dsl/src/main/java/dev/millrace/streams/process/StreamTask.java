@@ -7,10 +7,12 @@ import dev.millrace.streams.state.Tables;
 import dev.millrace.streams.state.TaskStore;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -52,16 +54,12 @@ public final class StreamTask {
             RecordCollector collector,
             Map<TopicPartition, Long> partitionTimesMs,
             Tables tables) {
-        this(
-                id,
-                new ProcessorChain(
-                        sub,
-                        new TaskContext(id, collector, blueprint.failurePolicy(), blueprint.counters()),
-                        blueprint,
-                        partitionTimesMs.values().stream().reduce(InputQueue.NO_TIMESTAMP, Math::max),
-                        tables),
-                blueprint.counters(),
-                partitionTimesMs);
+        this(new TaskSetup(id, offsetsWith(partitionTimesMs), collector, blueprint.counters(), tables), sub, blueprint);
+    }
+
+    /** Creates a task that continues from its committed offsets. */
+    public StreamTask(TaskSetup setup, SubTopology sub, TaskBlueprint blueprint) {
+        this(setup, new OperatorChain(sub, setup, blueprint));
     }
 
     /** Creates a task with the operators of another front end. */
@@ -81,6 +79,14 @@ public final class StreamTask {
             byPartition.put(partition, new InputQueue(partition, source, timeMs));
         });
         queues = byPartition.values().toArray(new InputQueue[0]);
+    }
+
+    private static Map<TopicPartition, @Nullable OffsetAndMetadata> offsetsWith(
+            Map<TopicPartition, Long> partitionTimesMs) {
+        var offsets = new LinkedHashMap<TopicPartition, @Nullable OffsetAndMetadata>();
+        partitionTimesMs.forEach(
+                (partition, timeMs) -> offsets.put(partition, new OffsetAndMetadata(0, OffsetMetadata.of(timeMs))));
+        return offsets;
     }
 
     public TaskId id() {
@@ -163,7 +169,7 @@ public final class StreamTask {
 
     /** Returns the stores of this library's own operators. */
     public List<TaskStore> stores() {
-        return graph instanceof ProcessorChain chain ? List.copyOf(chain.stores) : List.of();
+        return graph instanceof OperatorChain chain ? chain.stores() : List.of();
     }
 
     /** Returns the stores that are restored from a changelog. */

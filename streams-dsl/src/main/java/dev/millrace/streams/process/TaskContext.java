@@ -2,11 +2,13 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigException;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shared by the processors of a task: the current record, the output, and the handling of failed records. */
-final class TaskContext {
+/** Shared by the operators of a task: the current record, the output, and the handling of failed records. */
+final class TaskContext implements OperatorContext {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskContext.class);
     private static final String DESERIALIZATION = "deserialization.exception.handler";
@@ -29,13 +31,15 @@ final class TaskContext {
     final Counters counters;
     final DropReport drops = new DropReport();
     private final FailurePolicy policy;
+    private final InstantSource wallClock;
     private @Nullable ConsumerRecord<byte[], byte[]> record;
 
-    TaskContext(TaskId taskId, RecordCollector collector, FailurePolicy policy, Counters counters) {
+    TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
         this.taskId = taskId;
         this.collector = collector;
-        this.policy = policy;
-        this.counters = counters;
+        this.policy = blueprint.failurePolicy();
+        this.counters = blueprint.counters();
+        this.wallClock = blueprint.wallClock();
     }
 
     void at(ConsumerRecord<byte[], byte[]> current) {
@@ -77,12 +81,25 @@ final class TaskContext {
         leaveOut(origin, failure("A record can't be written to " + topic, origin, refusal), refusal);
     }
 
-    void droppedLate() {
+    @Override
+    public long wallClockMs() {
+        return wallClock.millis();
+    }
+
+    @Override
+    public void droppedUnmatched() {
+        counters.droppedUnmatched.increment();
+        drops.unmatched++;
+    }
+
+    @Override
+    public void droppedLate() {
         counters.droppedLate.increment();
         drops.late++;
     }
 
-    void droppedInvalid() {
+    @Override
+    public void droppedInvalid() {
         counters.droppedInvalid.increment();
         drops.invalid++;
     }
@@ -110,7 +127,9 @@ final class TaskContext {
         respond(policy.deserialization(), what, remedy(key, value, cause, DESERIALIZATION), cause);
     }
 
-    void processingFailed(String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause) {
+    @Override
+    public void processingFailed(
+            String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause) {
         String what = "Operator '" + operator + "' failed";
         respond(policy.processing(), what, remedy(key, value, cause, "processing.exception.handler"), cause);
     }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.state.RestorableStore;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -36,6 +37,9 @@ public interface TaskGraph extends AutoCloseable {
     default void beforeStep() {}
 
     default void afterStep(long nowMs) {}
+
+    /** Closes the windows that no further record is expected for. Called between steps, while no record waits. */
+    default void onIdle(Idleness idleness) {}
 
     /** Sends the updates of all stores. Returns false if the time was up before all were sent. */
     boolean flush(BooleanSupplier timeIsUp);

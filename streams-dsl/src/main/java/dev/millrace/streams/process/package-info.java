@@ -1,4 +1,4 @@
-/** Runs records through processors by direct calls: one task, one step at a time, without a thread of its own. */
+/** Runs records through operators by direct calls: one task, one step at a time, without a thread of its own. */
 @Deterministic
 package dev.millrace.streams.process;
 

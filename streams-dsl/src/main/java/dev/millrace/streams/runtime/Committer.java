@@ -143,7 +143,7 @@ final class Committer {
             for (TopicPartition partition : slot.partitions) {
                 OffsetAndMetadata offset = offsets.get(partition);
                 if (offset != null) {
-                    slot.committed.put(partition, offset.offset());
+                    slot.onCommitted(partition, offset);
                 }
             }
         }
@@ -152,8 +152,8 @@ final class Committer {
     }
 
     /**
-     * Returns the offsets that have moved since the last commit. For a partition without waiting records that is the
-     * consumer's position, which includes transaction markers, so that no lag remains.
+     * Returns the offsets that have moved since the last commit, or whose metadata has changed. For a partition without
+     * waiting records that is the consumer's position, which includes transaction markers, so that no lag remains.
      */
     private Map<TopicPartition, OffsetAndMetadata> progress(boolean withUnmoved) {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
@@ -161,9 +161,11 @@ final class Committer {
             StreamTask task = slot.task();
             for (TopicPartition partition : slot.partitions) {
                 Long committed = slot.committed.get(partition);
-                if ((withUnmoved || committed == null || committed != nextOffset(task, partition))
-                        && acceptsOffsets(partition.topic())) {
-                    String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
+                String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
+                boolean changed = committed == null
+                        || committed != nextOffset(task, partition)
+                        || !metadata.equals(slot.committedMetadata.get(partition));
+                if ((withUnmoved || changed) && acceptsOffsets(partition.topic())) {
                     offsets.put(partition, new OffsetAndMetadata(nextOffset(task, partition), metadata));
                 }
             }

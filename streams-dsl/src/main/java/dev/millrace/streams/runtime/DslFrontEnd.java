@@ -4,6 +4,7 @@ import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
+import java.time.InstantSource;
 import java.util.Map;
 
 /** Runs a topology of this library's own operators. */
@@ -27,12 +28,14 @@ public record DslFrontEnd(Settings settings, InternalTopics topics) implements F
     public TaskFactory taskFactory(String processId, int thread) {
         int cacheEntries = (int) Math.min(Integer.MAX_VALUE, settings.cacheBytes() / ENTRY_BYTES / settings.threads());
         return setup -> new StreamTask(
-                setup.id(),
+                setup,
                 topics.plan().subTopologies().get(setup.id().subTopology()),
                 new TaskBlueprint(
-                        topics, settings.defaults(), settings.failurePolicy(), cacheEntries, setup.counters()),
-                setup.collector(),
-                setup.partitionTimesMs(),
-                setup.tables());
+                        topics,
+                        settings.defaults(),
+                        settings.failurePolicy(),
+                        cacheEntries,
+                        setup.counters(),
+                        InstantSource.system()));
     }
 }

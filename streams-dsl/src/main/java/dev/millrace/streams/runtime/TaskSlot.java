@@ -2,10 +2,12 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.StreamTask;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ final class TaskSlot {
     /** The last committed offsets; absent for partitions without one. */
     final Map<TopicPartition, Long> committed = new ConcurrentHashMap<>();
 
+    /** The metadata of these offsets. */
+    final Map<TopicPartition, String> committedMetadata = new HashMap<>();
+
     final Map<TopicPartition, Long> lastFetched = new ConcurrentHashMap<>();
     final Set<TopicPartition> changelogs = new HashSet<>();
 
@@ -41,12 +46,18 @@ final class TaskSlot {
         task = built;
     }
 
+    void onCommitted(TopicPartition partition, OffsetAndMetadata offset) {
+        committed.put(partition, offset.offset());
+        committedMetadata.put(partition, offset.metadata());
+    }
+
     void backToPending() {
         StreamTask dropped = task;
         task = null;
         changelogs.clear();
         restoring.clear();
         committed.clear();
+        committedMetadata.clear();
         if (dropped != null) {
             dropped.graph().close();
         }

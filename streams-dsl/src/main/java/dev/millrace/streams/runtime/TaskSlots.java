@@ -213,7 +213,7 @@ final class TaskSlots {
             offsets.put(partition, offset);
             if (offset != null) {
                 consumer.seek(partition, offset);
-                slot.committed.put(partition, offset.offset());
+                slot.onCommitted(partition, offset);
             } else {
                 offsetReset.apply(new NoOffsetForPartitionException(partition));
             }

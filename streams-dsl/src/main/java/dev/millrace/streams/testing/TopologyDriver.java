@@ -11,17 +11,20 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.ReadOnlyWindowStore;
 import dev.millrace.streams.state.StoreView;
 import dev.millrace.streams.state.TaskStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -53,8 +56,7 @@ public final class TopologyDriver implements AutoCloseable {
     /** The next offset of each input partition for its task, and the committed one. */
     private final Map<TopicPartition, Integer> positions = new HashMap<>();
 
-    private final Map<TopicPartition, Integer> committed = new HashMap<>();
-    private final Map<TopicPartition, Long> committedTimes = new HashMap<>();
+    private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     private final List<Output> uncommitted = new ArrayList<>();
     private boolean commitsByItself = true;
     private long nowMs;
@@ -89,8 +91,13 @@ public final class TopologyDriver implements AutoCloseable {
         this.counts = PartitionCounts.resolve(plan, external);
         counts.repartitionTopics().forEach((topic, count) -> internalCounts.put(topics.physical(topic), count));
         int dirtyKeysMax = settings.cacheBytes() == 0 ? 0 : Integer.MAX_VALUE;
-        this.blueprint =
-                new TaskBlueprint(topics, settings.defaults(), settings.failurePolicy(), dirtyKeysMax, counters);
+        this.blueprint = new TaskBlueprint(
+                topics,
+                settings.defaults(),
+                settings.failurePolicy(),
+                dirtyKeysMax,
+                counters,
+                () -> Instant.ofEpochMilli(nowMs));
         counts.tasks().forEach(this::build);
     }
 
@@ -144,14 +151,15 @@ public final class TopologyDriver implements AutoCloseable {
     public void crash() {
         uncommitted.clear();
         positions.clear();
-        positions.putAll(committed);
-        tasks.clear();
+        committed.forEach((partition, offset) -> positions.put(partition, (int) offset.offset()));
+        close();
         counts.tasks().forEach(this::build);
         run();
     }
 
     @Override
     public void close() {
+        tasks.values().forEach(task -> task.graph().close());
         tasks.clear();
     }
 
@@ -163,10 +171,18 @@ public final class TopologyDriver implements AutoCloseable {
 
     private void run() {
         do {
+            step();
             if (commitsByItself) {
                 commitOnce();
             }
-        } while (step());
+        } while (hasUnreadInput());
+    }
+
+    private boolean hasUnreadInput() {
+        return tasks.values().stream()
+                .flatMap(task -> task.partitions().stream())
+                .anyMatch(partition ->
+                        positions.getOrDefault(partition, 0) < log.of(partition).size());
     }
 
     /** Passes new records to the tasks and processes them. Returns whether there were any. */
@@ -189,9 +205,11 @@ public final class TopologyDriver implements AutoCloseable {
     private void commitOnce() {
         for (StreamTask task : tasks.values()) {
             task.flush();
-            task.partitions().forEach(partition -> committedTimes.put(partition, task.partitionTimeMs(partition)));
+            for (TopicPartition partition : task.partitions()) {
+                String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
+                committed.put(partition, new OffsetAndMetadata(positions.getOrDefault(partition, 0), metadata));
+            }
         }
-        committed.putAll(positions);
         for (Output output : List.copyOf(uncommitted)) {
             log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
         }
@@ -200,20 +218,23 @@ public final class TopologyDriver implements AutoCloseable {
 
     private void build(TaskId id) {
         SubTopology sub = plan.subTopologies().get(id.subTopology());
-        var times = new HashMap<TopicPartition, Long>();
+        var offsets = new HashMap<TopicPartition, @Nullable OffsetAndMetadata>();
         for (String topic : sub.sourceTopics()) {
             if (id.partition() < counts.of(topic)) {
                 var partition = new TopicPartition(topics.physical(topic), id.partition());
-                times.put(partition, committedTimes.getOrDefault(partition, -1L));
+                offsets.put(partition, committed.get(partition));
             }
         }
-        var task = new StreamTask(id, sub, blueprint, this::collect, times);
-        for (TaskStore store : task.stores()) {
-            var changelog = new TopicPartition(topics.changelog(store.spec()), id.partition());
-            for (ConsumerRecord<byte[], byte[]> record : log.of(changelog)) {
-                store.restore(record.key(), record.value(), record.timestamp());
+        var task = new StreamTask(new TaskSetup(id, offsets, this::collect, counters), sub, blueprint);
+        task.graph().changelogs().forEach((topic, store) -> {
+            List<ConsumerRecord<byte[], byte[]>> records = log.of(new TopicPartition(topic, id.partition()));
+            store.onRestoreStart(0, records.size());
+            if (!records.isEmpty()) {
+                store.restore(records);
             }
-        }
+            store.onRestoreEnd();
+        });
+        task.graph().start();
         tasks.put(id, task);
     }
 

@@ -2,7 +2,9 @@ package dev.millrace.streams.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.streams.processor.internals.TopicPartitionMetadata;
 import org.junit.jupiter.api.Test;
 
 class OffsetMetadataTest {
@@ -17,6 +19,17 @@ class OffsetMetadataTest {
     void is_written_as_Kafka_Streams_writes_it() {
         // Version 1, then eight bytes.
         assertThat(OffsetMetadata.of(258)).isEqualTo("AQAAAAAAAAEC");
+    }
+
+    @Test
+    void has_the_numbers_where_Kafka_Streams_has_those_of_its_processors() {
+        String ours = OffsetMetadata.of(258, Map.of("clock", -7L));
+        TopicPartitionMetadata theirs = TopicPartitionMetadata.decode(ours);
+
+        assertThat(theirs.partitionTime()).isEqualTo(258);
+        assertThat(theirs.processorMetadata().get("clock")).isEqualTo(-7);
+        assertThat(OffsetMetadata.numbers(new OffsetAndMetadata(5, theirs.encode())))
+                .isEqualTo(Map.of("clock", -7L));
     }
 
     @Test

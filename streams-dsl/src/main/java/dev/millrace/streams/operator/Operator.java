@@ -1,0 +1,111 @@
+package dev.millrace.streams.operator;
+
+import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.errors.RecordFailedException;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operator of a running task. Records go from operator to operator by direct calls, without an object around them. Key and value may be
+ * null; the program's functions receive them as they are. The task's thread only.
+ */
+public abstract class Operator {
+
+    protected final String name;
+    protected final OperatorContext context;
+    private Operator[] children = {};
+
+    protected Operator(OperatorSetup setup) {
+        this.name = setup.name();
+        this.context = setup.context();
+    }
+
+    public abstract void process(Object key, Object value, long timestampMs);
+
+    /**
+     * Processes a change of a table. Streams ignore the old value.
+     *
+     * @param before null if the key was absent, or if no operator downstream needs it
+     */
+    @SuppressWarnings("NullAway") // A stream receives a deletion as a null value.
+    public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        process(key, value, timestampMs);
+    }
+
+    /** Returns the receiver of a parent's records. An operator with two different inputs has one for each. */
+    public Operator input(int parent) {
+        return this;
+    }
+
+    /** Called once, when the stores are restored. */
+    public void start() {}
+
+    /** Called after each step of the task, also when no record waited. */
+    public void afterStep() {}
+
+    /**
+     * Closes the windows that no further record is expected for. Operators upstream have sent their results by then.
+     *
+     * @see EventClock#onIdle
+     */
+    public void onIdle(Idleness idleness) {}
+
+    /**
+     * Sends the results and changes that a commit must include. Operators upstream have done so by then.
+     *
+     * @return false if the time was up before all were sent
+     */
+    public boolean flush(BooleanSupplier timeIsUp) {
+        return true;
+    }
+
+    /** Deletes expired state. Called when all operators of the task are flushed, so it must not forward a record. */
+    public void expire() {}
+
+    /** Releases resources, and drops uncommitted work. */
+    public void close() {}
+
+    public final void addChild(Operator child) {
+        children = Arrays.copyOf(children, children.length + 1);
+        children[children.length - 1] = child;
+    }
+
+    protected final boolean hasChildren() {
+        return children.length > 0;
+    }
+
+    protected final void forward(@Nullable Object key, @Nullable Object value, long timestampMs) {
+        for (Operator child : children) {
+            child.receive(key, value, timestampMs);
+        }
+    }
+
+    protected final void forwardChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        for (Operator child : children) {
+            child.receiveChange(key, value, before, timestampMs);
+        }
+    }
+
+    /** Runs the operator and handles its failure here, so that the operators before and beside this one continue if the policy allows it. */
+    @SuppressWarnings("NullAway") // The program's functions receive nulls as they are.
+    private void receive(@Nullable Object key, @Nullable Object value, long timestampMs) {
+        try {
+            process(key, value, timestampMs);
+        } catch (RecordFailedException | DeliveryException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            context.processingFailed(name, key, value, e);
+        }
+    }
+
+    private void receiveChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        try {
+            processChange(key, value, before, timestampMs);
+        } catch (RecordFailedException | DeliveryException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            context.processingFailed(name, key, value, e);
+        }
+    }
+}

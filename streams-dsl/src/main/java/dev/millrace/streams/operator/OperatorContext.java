@@ -1,0 +1,21 @@
+package dev.millrace.streams.operator;
+
+import org.jspecify.annotations.Nullable;
+
+/** The task of an operator, while it runs. The task's thread only. */
+public interface OperatorContext {
+
+    /** Counts a record that is dropped because its window was closed. */
+    void droppedLate();
+
+    /** Counts a record that is dropped because a join found no partner for it. */
+    void droppedUnmatched();
+
+    /** Counts a record that is dropped for a null key or value. */
+    void droppedInvalid();
+
+    /** Applies the failure policy: throws, or counts the record and returns. */
+    void processingFailed(String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause);
+
+    long wallClockMs();
+}

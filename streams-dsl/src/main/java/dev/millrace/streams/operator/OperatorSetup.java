@@ -1,0 +1,43 @@
+package dev.millrace.streams.operator;
+
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Side;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.TaskStore;
+import java.util.function.Function;
+
+/** The surroundings of an operator, while its task is built. */
+public interface OperatorSetup {
+
+    String name();
+
+    OperatorContext context();
+
+    /** Returns the operator of a table in the same task that comes earlier in the program. */
+    TableOperator table(PlanNode node);
+
+    /** Returns the operator of a parent that is a table. */
+    TableOperator parentTable(int parent);
+
+    /** Opens a store of one value per key and window. The task restores it, and flushes it after the operator. */
+    TaskStore openStore(StoreSpec spec);
+
+    /** Opens a store of another kind. The task restores it; the operator flushes it. */
+    <S extends RestorableStore> S openStore(StoreSpec spec, Function<StoreSetup, S> factory);
+
+    /** Returns the operator's output for records that it can't use. */
+    SideOutput sideOutput(Side side);
+
+    /** Returns a clock that is committed with the task's offsets. The store identifies it, also in a changed topology. */
+    EventClock clock(StoreSpec store, long graceMs);
+
+    /**
+     * Returns a number that is committed with the task's offsets.
+     *
+     * @param tag tells the numbers of one store apart
+     * @param initial the value until the first commit
+     */
+    CommittedLong committedLong(StoreSpec store, char tag, long initial);
+}

@@ -1,0 +1,50 @@
+package dev.millrace.streams.operator;
+
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.StateEntry;
+import dev.millrace.streams.state.TaskStore;
+import org.jspecify.annotations.Nullable;
+
+/** A table whose rows are the entries of a store. Its changes go downstream when the store sends them. */
+public abstract class StoredTable extends TableOperator {
+
+    protected final TaskStore store;
+
+    protected StoredTable(OperatorSetup setup, StoreSpec spec) {
+        super(setup);
+        this.store = setup.openStore(spec);
+        store.feed((entry, value, before) -> forwardChange(keyOf(entry), value, before, entry.timestampMs()));
+    }
+
+    /** Returns the key of an entry's row. */
+    protected Object keyOf(StateEntry entry) {
+        return store.key(entry);
+    }
+
+    /** Returns the entry of a row's key, or null. */
+    protected @Nullable StateEntry entryOf(Object key) {
+        return store.find(key, StateEntry.NO_WINDOW);
+    }
+
+    /** Adds a record to the aggregate of an entry, whose event time is that of its newest record. */
+    protected final void fold(Fold fold, StateEntry entry, Object key, Object value, long timestampMs) {
+        Object before = store.value(entry);
+        long newestMs = before == null ? timestampMs : Math.max(timestampMs, entry.timestampMs());
+        store.update(entry, fold.apply(key, value, before), newestMs);
+    }
+
+    @Override
+    public boolean sendOldValues(boolean required) {
+        store.keepValuesBeforeChange();
+        return true;
+    }
+
+    @Override
+    public TableLookup lookup() {
+        return key -> {
+            StateEntry entry = entryOf(key);
+            Object value = entry == null ? null : store.value(entry);
+            return entry == null || value == null ? null : new TableLookup.Found(value, entry.timestampMs());
+        };
+    }
+}

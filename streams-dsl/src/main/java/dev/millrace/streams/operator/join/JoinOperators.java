@@ -1,0 +1,18 @@
+package dev.millrace.streams.operator.join;
+
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.JoinStep;
+
+/** Builds the joins of streams. */
+public final class JoinOperators {
+
+    private JoinOperators() {}
+
+    public static Operator create(JoinStep step, OperatorSetup setup) {
+        if (step instanceof JoinStep.WithTable join) {
+            return new StreamTableJoinOperator(setup, setup.table(join.table()).lookup(), join);
+        }
+        throw new IllegalArgumentException("No operator for " + step);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.millrace.streams.operator.stream;
+
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.OperatorSetup;
+
+/** Forwards records unchanged. */
+final class PassThroughOperator extends Operator {
+
+    PassThroughOperator(OperatorSetup setup) {
+        super(setup);
+    }
+
+    @Override
+    public void process(Object key, Object value, long timestampMs) {
+        forward(key, value, timestampMs);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.millrace.streams.operator.table;
+
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.TableStep;
+
+/** Builds the operators of tables. */
+public final class TableOperators {
+
+    private TableOperators() {}
+
+    public static Operator create(TableStep step, OperatorSetup setup) {
+        if (step instanceof TableStep.ToTable table) {
+            return new ToTableOperator(setup, table);
+        } else if (step instanceof TableStep.Filter filter) {
+            return new TableFilterOperator(setup, filter);
+        } else if (step instanceof TableStep.MapValues map) {
+            return new TableMapValuesOperator(setup, map.mapper());
+        } else if (step instanceof TableStep.Aggregate aggregate) {
+            return new AggregateOperator(setup, aggregate);
+        }
+        throw new IllegalArgumentException("No operator for " + step);
+    }
+}

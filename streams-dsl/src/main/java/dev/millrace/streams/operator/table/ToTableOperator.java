@@ -1,0 +1,41 @@
+package dev.millrace.streams.operator.table;
+
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.StoredTable;
+import dev.millrace.streams.operator.TableLookup;
+import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.state.StateEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the latest value of each key, in the order of arrival. A null value deletes the key. */
+final class ToTableOperator extends StoredTable {
+
+    /** Whether Kafka Streams would keep a store for this table. Without one, a filter after it sends more deletions. */
+    private boolean materialized;
+
+    ToTableOperator(OperatorSetup setup, TableStep.ToTable step) {
+        super(setup, step.store());
+        this.materialized = step.named();
+    }
+
+    @Override
+    public void process(@Nullable Object key, @Nullable Object value, long timestampMs) {
+        if (key == null) {
+            context.droppedInvalid();
+        } else {
+            store.update(store.findOrAdd(key, StateEntry.NO_WINDOW), value, timestampMs);
+        }
+    }
+
+    @Override
+    public boolean sendOldValues(boolean required) {
+        materialized |= required;
+        return materialized && super.sendOldValues(required);
+    }
+
+    @Override
+    public TableLookup lookup() {
+        materialized = true;
+        return super.lookup();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.millrace.streams.plan;
+
+import dev.millrace.streams.kstream.ForeachAction;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.KeyValueMapper;
+import dev.millrace.streams.kstream.Predicate;
+import dev.millrace.streams.kstream.ValueMapperWithKey;
+
+/** An operation on a single stream. */
+public sealed interface StreamStep extends Step {
+
+    record Filter(Predicate<Object, Object> predicate, boolean passWhen) implements StreamStep {}
+
+    record Map(KeyValueMapper<Object, Object, KeyValue<?, ?>> mapper) implements StreamStep {}
+
+    record SelectKey(KeyValueMapper<Object, Object, Object> mapper) implements StreamStep {}
+
+    record MapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements StreamStep {}
+
+    record FlatMap(KeyValueMapper<Object, Object, Iterable<KeyValue<?, ?>>> mapper) implements StreamStep {}
+
+    record FlatMapValues(ValueMapperWithKey<Object, Object, Iterable<?>> mapper) implements StreamStep {}
+
+    /** Forwards records unchanged: merge, table to stream. */
+    record PassThrough() implements StreamStep {}
+
+    /** Drops records with a null key before a repartition topic, since they belong to no partition. */
+    record DropNullKeys(String topic) implements StreamStep {}
+
+    record Peek(ForeachAction<Object, Object> action) implements StreamStep {}
+
+    record Foreach(ForeachAction<Object, Object> action) implements StreamStep {}
+}

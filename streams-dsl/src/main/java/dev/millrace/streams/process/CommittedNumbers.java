@@ -1,0 +1,63 @@
+package dev.millrace.streams.process;
+
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.operator.CommittedLong;
+import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.plan.TimePolicy;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** The numbers that a task commits in the metadata of each of its offsets, such as the clocks of its operators. */
+final class CommittedNumbers {
+
+    /** They have to fit into the brokers' default of {@code offset.metadata.max.bytes}, 4,096. */
+    private static final int NUMBERS_MAX = 150;
+
+    private final Map<String, Long> committed = new HashMap<>();
+    private final Map<String, CommittedLong> numbers = new LinkedHashMap<>();
+    private final long partitionTimeMs;
+
+    CommittedNumbers(Collection<@Nullable OffsetAndMetadata> offsets) {
+        long latestMs = EventClock.UNKNOWN;
+        for (OffsetAndMetadata offset : offsets) {
+            OffsetMetadata.numbers(offset).forEach((name, number) -> committed.merge(name, number, Math::max));
+            latestMs = Math.max(latestMs, OffsetMetadata.partitionTimeMs(offset));
+        }
+        partitionTimeMs = latestMs;
+    }
+
+    /** Returns a number of the store with the given changelog. Its name is a hash, since the metadata is small. */
+    CommittedLong open(String changelog, char tag, long initial) {
+        String name = Integer.toUnsignedString(changelog.hashCode(), Character.MAX_RADIX) + tag;
+        var number = new CommittedLong(committed.getOrDefault(name, initial));
+        if (numbers.put(name, number) != null) {
+            throw new TopologyException("The name of changelog '" + changelog
+                    + "' has the same hash as another one: give its store another name.");
+        }
+        if (numbers.size() > NUMBERS_MAX) {
+            throw new TopologyException("The operators around changelog '" + changelog
+                    + "' have more clocks than the offsets of one task can hold: "
+                    + "call repartition() before some of them.");
+        }
+        return number;
+    }
+
+    EventClock openClock(String changelog, long graceMs, TimePolicy policy) {
+        // Offsets of format 2 and earlier have only the times of their partitions.
+        CommittedLong timeMs = open(changelog, 't', committed.isEmpty() ? partitionTimeMs : EventClock.UNKNOWN);
+        CommittedLong previousMs = policy.jumpMsMax() == TimePolicy.NEVER
+                ? new CommittedLong(EventClock.UNKNOWN)
+                : open(changelog, 'p', EventClock.UNKNOWN);
+        return new EventClock(graceMs, policy.jumpMsMax(), timeMs, previousMs, open(changelog, 'c', Long.MIN_VALUE));
+    }
+
+    String metadata(long timeMs) {
+        var values = new LinkedHashMap<String, Long>();
+        numbers.forEach((name, number) -> values.put(name, number.get()));
+        return OffsetMetadata.of(timeMs, values);
+    }
+}

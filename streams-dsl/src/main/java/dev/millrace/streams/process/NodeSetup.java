@@ -1,0 +1,219 @@
+package dev.millrace.streams.process;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.kstream.TimestampExtractor;
+import dev.millrace.streams.operator.CommittedLong;
+import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.OperatorContext;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.SideOutput;
+import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.operator.join.JoinOperators;
+import dev.millrace.streams.operator.stream.StreamOperators;
+import dev.millrace.streams.operator.table.TableOperators;
+import dev.millrace.streams.operator.window.WindowOperators;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.JoinStep;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.plan.Side;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.state.ChangelogWriter;
+import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.TaskStore;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the operator of one node in a task, connects it to its parents, and holds the stores that it opens. */
+final class NodeSetup implements OperatorSetup {
+
+    /** The options that set the serdes of a repartition topic. */
+    private static final String REGROUPING = "Grouped or Repartitioned";
+
+    final List<TaskStore> taskStores = new ArrayList<>();
+    final Map<String, RestorableStore> changelogs = new HashMap<>();
+
+    private final PlanNode node;
+    private final TaskContext context;
+    private final TaskBlueprint blueprint;
+    private final InternalTopics topics;
+    private final Tables tables;
+    private final CommittedNumbers numbers;
+    private final Map<PlanNode, NodeSetup> earlier;
+    private final Map<Side, SideOutput> sideOutputs = new EnumMap<>(Side.class);
+    private @Nullable Operator operator;
+
+    NodeSetup(
+            PlanNode node,
+            TaskContext context,
+            TaskBlueprint blueprint,
+            Tables tables,
+            CommittedNumbers numbers,
+            Map<PlanNode, NodeSetup> earlier) {
+        this.node = node;
+        this.context = context;
+        this.blueprint = blueprint;
+        this.topics = blueprint.topics();
+        this.tables = tables;
+        this.numbers = numbers;
+        this.earlier = earlier;
+    }
+
+    Operator build() {
+        if (node.step() instanceof Step.SideStream stream) {
+            operator = setupOf(node.parents().get(0)).sideOutput(stream.side());
+            return operator;
+        }
+        Operator built = create(node.step());
+        for (int index = 0; index < node.parents().size(); index++) {
+            setupOf(node.parents().get(index)).operator().addChild(built.input(index));
+        }
+        operator = built;
+        return built;
+    }
+
+    Operator operator() {
+        return requireNonNull(operator);
+    }
+
+    /** Flushes the operator, then its stores. Returns false if the time was up before. */
+    boolean flush(BooleanSupplier timeIsUp) {
+        boolean done = operator().flush(timeIsUp);
+        for (TaskStore store : taskStores) {
+            done = done && store.flush(timeIsUp);
+        }
+        return done;
+    }
+
+    private Operator create(Step step) {
+        if (step instanceof Step.Source source) {
+            return source(source);
+        } else if (step instanceof Step.Sink sink) {
+            return sink(sink);
+        } else if (step instanceof StreamStep.DropNullKeys guard && keepsNullKeys(guard.topic())) {
+            return StreamOperators.create(new StreamStep.PassThrough(), this);
+        } else if (step instanceof StreamStep stream) {
+            return StreamOperators.create(stream, this);
+        } else if (step instanceof TableStep table) {
+            return TableOperators.create(table, this);
+        } else if (step instanceof WindowStep window) {
+            return WindowOperators.create(window, this);
+        }
+        return JoinOperators.create((JoinStep) step, this);
+    }
+
+    private Operator source(Step.Source source) {
+        TimestampExtractor extractor = source.timestampExtractor();
+        boolean internal = source.topics().stream().anyMatch(this::isInternal);
+        TimestampExtractor fallback =
+                internal ? TimestampExtractor.RECORD_TIME : blueprint.defaults().timestampExtractor();
+        String read = source.topics().stream().map(topics::physical).collect(Collectors.joining(", "));
+        SerdeUse.Pair serdes = serdes(
+                "topic '" + read + "'", internal ? REGROUPING : "Consumed", source.keySerde(), source.valueSerde());
+        return new SourceOperator(this, serdes, extractor != null ? extractor : fallback);
+    }
+
+    private Operator sink(Step.Sink sink) {
+        String topic = topics.physical(sink.topic());
+        String option = isInternal(sink.topic()) ? REGROUPING : "Produced";
+        return new SinkOperator(
+                this, context, topic, serdes("topic '" + topic + "'", option, sink.keySerde(), sink.valueSerde()));
+    }
+
+    @Override
+    public String name() {
+        return node.name();
+    }
+
+    @Override
+    public OperatorContext context() {
+        return context;
+    }
+
+    @Override
+    public TableOperator table(PlanNode table) {
+        return (TableOperator) setupOf(table).operator();
+    }
+
+    @Override
+    public TableOperator parentTable(int parent) {
+        return table(node.parents().get(parent));
+    }
+
+    @Override
+    public TaskStore openStore(StoreSpec spec) {
+        TaskStore store = openStore(
+                spec,
+                setup -> new TaskStore(
+                        spec, setup.serdes(), setup.topic(), setup.changelog(), blueprint.dirtyKeysMax(), tables));
+        taskStores.add(store);
+        return store;
+    }
+
+    @Override
+    public <S extends RestorableStore> S openStore(StoreSpec spec, Function<StoreSetup, S> factory) {
+        String changelog = topics.changelog(spec);
+        int partition = context.taskId.partition();
+        ChangelogWriter writer = spec.logged()
+                ? (key, value, timestampMs) ->
+                        context.collector.send(changelog, partition, key, value, timestampMs, null)
+                : ChangelogWriter.NONE;
+        SerdeUse.Pair serdes =
+                serdes("store '" + spec.name() + "'", "Materialized", spec.keySerde(), spec.valueSerde());
+        S store = factory.apply(new StoreSetup(spec, serdes, changelog, writer, tables));
+        if (spec.logged()) {
+            changelogs.put(changelog, store);
+        }
+        return store;
+    }
+
+    @Override
+    public SideOutput sideOutput(Side side) {
+        return sideOutputs.computeIfAbsent(side, first -> new SideOutput(this, side));
+    }
+
+    @Override
+    public EventClock clock(StoreSpec store, long graceMs) {
+        return numbers.openClock(topics.changelog(store), graceMs, topics.plan().time());
+    }
+
+    @Override
+    public CommittedLong committedLong(StoreSpec store, char tag, long initial) {
+        return numbers.open(topics.changelog(store), tag, initial);
+    }
+
+    private NodeSetup setupOf(PlanNode other) {
+        return requireNonNull(earlier.get(other), () -> other + " does not come before " + node);
+    }
+
+    private SerdeUse.Pair serdes(
+            String place, String option, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        Defaults defaults = blueprint.defaults();
+        return SerdeUse.Pair.of(
+                name(), place, option, defaults.keySerde(keySerde, name()), defaults.valueSerde(valueSerde, name()));
+    }
+
+    private boolean isInternal(String topic) {
+        return topics.plan().repartitionTopics().containsKey(topic);
+    }
+
+    private boolean keepsNullKeys(String topic) {
+        return requireNonNull(topics.plan().repartitionTopics().get(topic)).keepsNullKeys();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.millrace.streams.process;
+
+import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.TaskStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** The operators and stores of a task, in the order of the program: the results of one may change the next. */
+final class OperatorChain implements TaskGraph {
+
+    private final TaskContext context;
+    private final InternalTopics topics;
+    private final CommittedNumbers numbers;
+    private final Map<PlanNode, NodeSetup> nodes = new LinkedHashMap<>();
+    private final List<Operator> operators = new ArrayList<>();
+
+    /** Sources by the topic's name on the broker. */
+    private final Map<String, SourceOperator> sources = new HashMap<>();
+
+    OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
+        this.context = new TaskContext(task.id(), task.collector(), blueprint);
+        this.topics = blueprint.topics();
+        this.numbers = new CommittedNumbers(task.committed().values());
+        for (PlanNode node : sub.nodes()) {
+            var setup = new NodeSetup(node, context, blueprint, task.tables(), numbers, nodes);
+            Operator operator = setup.build();
+            nodes.put(node, setup);
+            operators.add(operator);
+            if (node.step() instanceof Step.Source source) {
+                source.topics().forEach(topic -> sources.put(topics.physical(topic), (SourceOperator) operator));
+            }
+        }
+    }
+
+    /** Returns the stores of one value per key and window. */
+    List<TaskStore> stores() {
+        return nodes.values().stream().flatMap(node -> node.taskStores.stream()).toList();
+    }
+
+    @Override
+    public @Nullable Source source(String topic) {
+        SourceOperator source = sources.get(topic);
+        return source == null ? null : new ChainSource(source, context);
+    }
+
+    @Override
+    public Map<String, RestorableStore> changelogs() {
+        var changelogs = new HashMap<String, RestorableStore>();
+        nodes.values().forEach(node -> changelogs.putAll(node.changelogs));
+        return changelogs;
+    }
+
+    @Override
+    public void start() {
+        operators.forEach(Operator::start);
+    }
+
+    @Override
+    public void afterStep(long nowMs) {
+        context.betweenRecords();
+        operators.forEach(Operator::afterStep);
+        context.drops.maybeReport(context.taskId, nowMs);
+    }
+
+    @Override
+    public void onIdle(Idleness idleness) {
+        for (NodeSetup node : nodes.values()) {
+            node.operator().onIdle(idleness);
+            node.flush(() -> false);
+        }
+    }
+
+    @Override
+    public boolean flush(BooleanSupplier timeIsUp) {
+        for (NodeSetup node : nodes.values()) {
+            if (!node.flush(timeIsUp)) {
+                return false;
+            }
+        }
+        operators.forEach(Operator::expire);
+        return true;
+    }
+
+    @Override
+    public String offsetMetadata(long partitionTimeMs) {
+        return numbers.metadata(partitionTimeMs);
+    }
+
+    @Override
+    public void close() {
+        operators.forEach(operator -> Utils.closeQuietly(operator::close, "an operator of task " + context.taskId));
+    }
+}

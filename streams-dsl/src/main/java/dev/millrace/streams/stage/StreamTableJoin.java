@@ -1,0 +1,55 @@
+package dev.millrace.streams.stage;
+
+import dev.millrace.streams.kstream.Joined;
+import dev.millrace.streams.kstream.JoinedStream;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.ValueJoinerWithKey;
+import dev.millrace.streams.plan.JoinStep;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Side;
+import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the join of a stream with a table, and is the stream of its results. */
+final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements JoinedStream<K, V, VR> {
+
+    private final @Nullable Serde<V> inputSerde;
+
+    private StreamTableJoin(
+            TopologyGraph graph, PlanNode node, @Nullable Serde<K> keySerde, @Nullable Serde<V> inputSerde) {
+        super(graph, node, keySerde, null, false);
+        this.inputSerde = inputSerde;
+    }
+
+    static <K, V, VR> StreamTableJoin<K, V, VR> add(
+            StreamStage<K, V> stream,
+            TableStage<K, ?> table,
+            ValueJoinerWithKey<?, ?, ?, ? extends VR> joiner,
+            Joined<K, V> joined,
+            boolean left) {
+        TopologyGraph graph = stream.graph;
+        Serde<K> keys = Options.or(joined.keySerde(), stream.keySerde);
+        Serde<V> values = Options.or(joined.valueSerde(), stream.valueSerde);
+        PlanNode input = stream.node;
+        if (stream.keyChanged) {
+            // The bytes of a key decide its partition, so they have to be the table's.
+            keys = Options.or(joined.keySerde(), Options.or(table.keySerde(), keys));
+            String prefix = joined.name() != null ? joined.name() : input.name();
+            input = graph.repartitionForJoin(input, new Repartition(prefix, keys, values, null));
+        }
+        if (left) {
+            graph.keepNullKeysAbove(input);
+        }
+        String name =
+                joined.name() != null ? joined.name() : graph.nextName(left ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
+        PlanNode join = graph.add(name, new JoinStep.WithTable(table.node(), Erased.joiner(joiner), left), input);
+        return new StreamTableJoin<>(graph, join, keys, values);
+    }
+
+    @Override
+    public JoinedStream<K, V, VR> onUnmatched(Consumer<KStream<K, V>> unmatched) {
+        unmatched.accept(graph.sideStream(node, Side.UNMATCHED, keySerde, inputSerde));
+        return this;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.millrace.streams.stage;
+
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Named;
+import dev.millrace.streams.kstream.Predicate;
+import dev.millrace.streams.kstream.ValueMapperWithKey;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.plan.TableStep;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the operators of a table. */
+record TableStage<K, V>(
+        TopologyGraph graph,
+        PlanNode node,
+        @Nullable Serde<K> keySerde,
+        @Nullable Serde<V> valueSerde,
+        @Nullable String queryableStoreName)
+        implements KTable<K, V> {
+
+    /** Adds a table of the latest value that the parent has sent for each key. */
+    static <K, V> TableStage<K, V> stored(
+            TopologyGraph graph, PlanNode parent, String name, String storeName, Materialized<K, V> materialized) {
+        var step = new TableStep.ToTable(StoreSpec.of(storeName, materialized, null), materialized.storeName() != null);
+        return new TableStage<>(
+                graph,
+                graph.add(name, step, parent),
+                materialized.keySerde(),
+                materialized.valueSerde(),
+                materialized.storeName());
+    }
+
+    /** Returns the stage of a table that the program passes to an operator of the graph. */
+    static <K, V> TableStage<K, V> of(KTable<K, V> table, TopologyGraph graph) {
+        if (table instanceof TableStage<K, V> stage && stage.graph == graph) {
+            return stage;
+        }
+        throw new TopologyException("A table can be joined only within its own StreamsBuilder.");
+    }
+
+    @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filtered(predicate, true, named);
+    }
+
+    @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filtered(predicate, false, named);
+    }
+
+    @Override
+    public <VR> KTable<K, VR> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
+        var step = new TableStep.MapValues(Erased.valueMapper(mapper));
+        return new TableStage<>(graph, add("KTABLE-MAPVALUES-", named, step), keySerde, null, null);
+    }
+
+    @Override
+    public KStream<K, V> toStream(@Nullable Named named) {
+        PlanNode added = add("KTABLE-TOSTREAM-", named, new StreamStep.PassThrough());
+        return new StreamStage<>(graph, added, keySerde, valueSerde, false);
+    }
+
+    private KTable<K, V> filtered(Predicate<? super K, ? super V> predicate, boolean passWhen, @Nullable Named named) {
+        var step = new TableStep.Filter(Erased.predicate(predicate), passWhen);
+        return new TableStage<>(graph, add("KTABLE-FILTER-", named, step), keySerde, valueSerde, null);
+    }
+
+    private PlanNode add(String prefix, @Nullable Named named, Step step) {
+        return graph.add(graph.nameOr(named, prefix), step, node);
+    }
+}

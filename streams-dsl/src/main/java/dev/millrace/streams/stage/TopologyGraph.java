@@ -1,0 +1,201 @@
+package dev.millrace.streams.stage;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Named;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RepartitionTopic;
+import dev.millrace.streams.plan.Side;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.TopologyPlan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The topology while the program builds it: nodes in program order. Names are numbered exactly as in Kafka Streams,
+ * including unused numbers, so that a ported application finds its repartition and changelog topics.
+ */
+public final class TopologyGraph {
+
+    static final String REPARTITION_SUFFIX = "-repartition";
+    private static final String SOURCE_PREFIX = "KSTREAM-SOURCE-";
+
+    private final List<PlanNode> nodes = new ArrayList<>();
+    private final Map<String, PlanNode> byName = new LinkedHashMap<>();
+    private final Map<String, RepartitionTopic> repartitionTopics = new LinkedHashMap<>();
+    private final Map<String, PlanNode> stores = new LinkedHashMap<>();
+    private final List<PlanNode> sources = new ArrayList<>();
+    /** The repartition topics by the nodes that read them. */
+    private final Map<PlanNode, Repartitioning> repartitioned = new LinkedHashMap<>();
+
+    private int nextNumber;
+
+    /** Starts a stream from external topics. */
+    public <K, V> KStream<K, V> stream(List<String> topics, Consumed<K, V> consumed) {
+        if (topics.isEmpty()) {
+            throw new TopologyException("A stream needs at least one topic to read.");
+        }
+        String name = consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX);
+        PlanNode source = sourceOf(topics, name, consumed);
+        return new StreamStage<>(this, source, consumed.keySerde(), consumed.valueSerde(), false);
+    }
+
+    /** Starts a table from an external topic. */
+    public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+        String storeName = materialized.storeName() != null ? materialized.storeName() : nextStoreName(topic + "-");
+        String sourceName = consumed.name() != null ? consumed.name() + "-source" : nextName(SOURCE_PREFIX);
+        String name = consumed.name() != null ? consumed.name() : nextName("KTABLE-SOURCE-");
+        var read = new Consumed<>(
+                Options.or(consumed.keySerde(), materialized.keySerde()),
+                Options.or(consumed.valueSerde(), materialized.valueSerde()),
+                consumed.timestampExtractor(),
+                null);
+        PlanNode source = sourceOf(List.of(topic), sourceName, read);
+        return TableStage.stored(
+                this, source, name, storeName, Options.withSerdes(materialized, read.keySerde(), read.valueSerde()));
+    }
+
+    /** Returns the plan of the topology built so far. */
+    public TopologyPlan plan() {
+        return TopologyPlan.of(nodes, repartitionTopics, TimePolicy.BY_RECORDS);
+    }
+
+    private <K, V> PlanNode sourceOf(List<String> topics, String name, Consumed<K, V> consumed) {
+        for (PlanNode source : sources) {
+            List<String> read = ((Step.Source) source.step()).topics();
+            if (read.equals(topics)) {
+                return source;
+            }
+            for (String topic : topics) {
+                if (read.contains(topic)) {
+                    throw new TopologyException(
+                            "Topic '" + topic + "' is read twice, together with different other topics (" + read
+                                    + " and " + topics + "): read it once and use the stream twice.");
+                }
+            }
+        }
+        var step = new Step.Source(
+                List.copyOf(topics), consumed.keySerde(), consumed.valueSerde(), consumed.timestampExtractor());
+        PlanNode source = add(name, step);
+        sources.add(source);
+        return source;
+    }
+
+    PlanNode add(String name, Step step, PlanNode... parents) {
+        var node = new PlanNode(nodes.size(), name, step, List.of(parents));
+        if (byName.putIfAbsent(name, node) != null) {
+            throw new TopologyException("Two operators are named '" + name + "': names must be unique in a topology.");
+        }
+        for (StoreSpec store : step.stores()) {
+            if (stores.putIfAbsent(store.name(), node) != null) {
+                throw new TopologyException(
+                        "Two stores are named '" + store.name() + "': names must be unique in a topology.");
+            }
+        }
+        nodes.add(node);
+        return node;
+    }
+
+    String nextName(String prefix) {
+        String number = Integer.toString(nextNumber++);
+        return prefix + "0".repeat(10 - number.length()) + number;
+    }
+
+    String nameOr(@Nullable Named named, String prefix) {
+        return named != null ? named.name() : nextName(prefix);
+    }
+
+    String nextStoreName(String prefix) {
+        return nextName(prefix + "STATE-STORE-");
+    }
+
+    /** Uses up the numbers of a repartition topic when an existing one is shared. */
+    void skipRepartitionNames() {
+        nextNumber += 3;
+    }
+
+    /**
+     * Ends a sub-topology with a repartition topic and starts the next one. Returns the first node of the new sub-topology.
+     */
+    PlanNode repartition(PlanNode parent, Repartition repartition) {
+        String topic = repartition.prefix().endsWith(REPARTITION_SUFFIX)
+                ? repartition.prefix()
+                : repartition.prefix() + REPARTITION_SUFFIX;
+        String sinkName = nextName("KSTREAM-SINK-");
+        String filterName = nextName("KSTREAM-FILTER-");
+        String sourceName = nextName(SOURCE_PREFIX);
+        boolean numbered = repartition.prefix().matches("KSTREAM.*-[0-9]{10}");
+        if (!numbered) {
+            sinkName = topic + "-sink";
+            filterName = topic + "-filter";
+            sourceName = topic + "-source";
+        }
+        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false))
+                != null) {
+            throw new TopologyException("Two groupings or repartitionings are named '" + repartition.prefix()
+                    + "': names must be unique in a topology.");
+        }
+        PlanNode filter = add(filterName, new StreamStep.DropNullKeys(topic), parent);
+        add(sinkName, new Step.Sink(topic, repartition.keySerde(), repartition.valueSerde()), filter);
+        PlanNode source = add(
+                sourceName, new Step.Source(List.of(topic), repartition.keySerde(), repartition.valueSerde(), null));
+        repartitioned.put(source, new Repartitioning(topic, parent, repartition));
+        return source;
+    }
+
+    /** Repartitions a side of a join. Records without a key reach the join too. Joins of one stream share the topic. */
+    PlanNode repartitionForJoin(PlanNode parent, Repartition repartition) {
+        for (Map.Entry<PlanNode, Repartitioning> each : repartitioned.entrySet()) {
+            if (each.getValue().parent().equals(parent)
+                    && each.getValue().options().equals(repartition)) {
+                skipRepartitionNames();
+                return each.getKey();
+            }
+        }
+        PlanNode source = repartition(parent, repartition);
+        keepNullKeys(requireNonNull(repartitioned.get(source)));
+        return source;
+    }
+
+    /** Lets records without a key pass all repartition topics upstream of a join that has a result for them. */
+    void keepNullKeysAbove(PlanNode node) {
+        Repartitioning above = repartitioned.get(node);
+        if (above != null) {
+            keepNullKeys(above);
+            keepNullKeysAbove(above.parent());
+        }
+        node.parents().forEach(this::keepNullKeysAbove);
+    }
+
+    private void keepNullKeys(Repartitioning repartitioning) {
+        repartitionTopics.computeIfPresent(repartitioning.topic(), (name, topic) -> topic.withNullKeys());
+    }
+
+    /** Starts a stream of the records that an operator can't use. */
+    <K, V> KStream<K, V> sideStream(
+            PlanNode operator, Side side, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+        // The name takes no number, so that a new side stream renames no store or topic.
+        String name =
+                operator.name() + "-" + side.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        PlanNode known = byName.get(name);
+        PlanNode node = known != null && known.step() instanceof Step.SideStream
+                ? known
+                : add(name, new Step.SideStream(side), operator);
+        return new StreamStage<>(this, node, keySerde, valueSerde, false);
+    }
+
+    private record Repartitioning(String topic, PlanNode parent, Repartition options) {}
+}

@@ -1,0 +1,54 @@
+package dev.millrace.streams.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.testing.TestRecord;
+import dev.millrace.streams.testing.TopologyDriver;
+import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+class SinkOperatorTest {
+
+    private static final Serde<String> TEXT = Serdes.String();
+
+    private static final class Untagging extends StringSerializer {
+        @Override
+        public byte[] serialize(String topic, Headers headers, String data) {
+            headers.remove("schema");
+            return serialize(topic, data);
+        }
+    }
+
+    @Test
+    void a_serializer_changes_the_headers_of_its_own_record_only() {
+        var builder = new StreamsBuilder();
+        KStream<String, String> in = builder.stream("in", Consumed.with(TEXT, TEXT));
+        in.to("rewritten", Produced.with(TEXT, Serdes.serdeFrom(new Untagging(), TEXT.deserializer())));
+        in.to("copied", Produced.with(TEXT, TEXT));
+        Headers headers = new RecordHeaders().add("schema", new byte[1]).add("trace", new byte[1]);
+
+        try (var driver = new TopologyDriver(builder.build(), Map.of(), 1)) {
+            driver.createInputTopic("in", TEXT.serializer(), TEXT.serializer())
+                    .pipeInput(new TestRecord<>("k", "v", headers, 0));
+
+            assertThat(headersOf(driver, "rewritten")).extracting(Header::key).containsExactly("trace");
+            assertThat(headersOf(driver, "copied")).extracting(Header::key).containsExactly("schema", "trace");
+        }
+    }
+
+    private static Headers headersOf(TopologyDriver driver, String topic) {
+        return driver.createOutputTopic(topic, TEXT.deserializer(), TEXT.deserializer())
+                .readRecord()
+                .headers();
+    }
+}
