@@ -1,0 +1,124 @@
+package dev.millrace.streams.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.testing.TopologyDriver;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Random;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.TopologyTestDriver;
+
+/** Runs a random topology over random input in Kafka Streams' test driver and in this library's, there also with crashes. */
+final class Comparison {
+
+    /** Most timestamps are multiples of it, so that they tie and hit the bounds of windows. */
+    static final long TIME_STEP_MS = 10;
+
+    private static final int RECORDS = 60;
+    private static final List<String> KEYS = List.of("a", "b", "c", "ab");
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final Serde<Integer> NUMBER = Serdes.Integer();
+    private static final Map<String, Object> SETTINGS = Map.of(
+            "application.id",
+            "test",
+            "bootstrap.servers",
+            "none:0",
+            "statestore.cache.max.bytes",
+            0,
+            "default.key.serde",
+            Serdes.StringSerde.class,
+            "default.value.serde",
+            Serdes.IntegerSerde.class);
+
+    private record Item(String topic, String key, Integer value, long timestampMs) {
+
+        @Override
+        public String toString() {
+            return topic + ":" + key + "=" + value + "@" + timestampMs;
+        }
+    }
+
+    private Comparison() {}
+
+    /** Asserts equal output, and returns the number of its records. */
+    static int run(Operation root, int depth, long seed) {
+        var ours = new StreamsBuilder();
+        var theirs = new org.apache.kafka.streams.StreamsBuilder();
+        var topology = new RandomTopology(Sources.of(ours), root, depth, seed);
+        var twin = new RandomTopology(Sources.of(theirs), root, depth, seed);
+        List<Item> input = input(twin.topics, twin.random);
+        List<Item> expected = runKafka(theirs.build(), input);
+        for (boolean crashes : List.of(false, true)) {
+            assertThat(runOurs(ours.build(), input, crashes, topology.random).toString())
+                    .as("seed %d, depth %d, crashes %s: %s over %s", seed, depth, crashes, topology, input)
+                    .isEqualTo(expected.toString());
+        }
+        return expected.size();
+    }
+
+    /** Returns records with few keys, some nulls, and times that mostly rise. */
+    private static List<Item> input(List<String> topics, Random random) {
+        var items = new ArrayList<Item>();
+        long nowMs = TIME_STEP_MS * random.nextInt(20);
+        for (int count = 0; count < RECORDS; count++) {
+            nowMs += TIME_STEP_MS * random.nextInt(random.nextInt(12) == 0 ? 15 : 2);
+            long delayMs = random.nextInt(3) == 0 ? TIME_STEP_MS * random.nextInt(12) : 0;
+            long timestampMs = Math.max(0, nowMs - delayMs + (random.nextInt(4) == 0 ? random.nextInt(-1, 2) : 0));
+            items.add(new Item(
+                    topics.get(random.nextInt(topics.size())),
+                    random.nextInt(12) == 0 ? null : KEYS.get(random.nextInt(KEYS.size())),
+                    random.nextInt(7) == 0 ? null : random.nextInt(20),
+                    timestampMs));
+        }
+        return items;
+    }
+
+    private static List<Item> runOurs(Topology topology, List<Item> input, boolean crashes, Random random) {
+        try (var driver = new TopologyDriver(topology, SETTINGS, 1)) {
+            driver.commitWhenTold();
+            for (Item item : input) {
+                driver.createInputTopic(item.topic(), TEXT.serializer(), NUMBER.serializer())
+                        .pipeInput(item.key(), item.value(), item.timestampMs());
+                if (crashes && random.nextInt(5) == 0) {
+                    driver.crash();
+                }
+                driver.commit();
+            }
+            return driver
+                    .createOutputTopic(RandomTopology.OUTPUT, TEXT.deserializer(), NUMBER.deserializer())
+                    .readRecordsToList()
+                    .stream()
+                    .map(record -> new Item(RandomTopology.OUTPUT, record.key(), record.value(), record.timestampMs()))
+                    .toList();
+        }
+    }
+
+    private static List<Item> runKafka(org.apache.kafka.streams.Topology topology, List<Item> input) {
+        var settings = new Properties();
+        settings.putAll(SETTINGS);
+        settings.put("default.dsl.store", "in_memory");
+        settings.put("metric.reporters", "");
+        // By default, Kafka Streams looks for closed windows only once per second of the wall clock.
+        settings.put("__emit.interval.ms.kstreams.windowed.aggregation__", 0L);
+        settings.put("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
+        try (var driver = new TopologyTestDriver(topology, settings, Instant.EPOCH)) {
+            for (Item item : input) {
+                driver.createInputTopic(item.topic(), TEXT.serializer(), NUMBER.serializer())
+                        .pipeInput(item.key(), item.value(), item.timestampMs());
+            }
+            return driver
+                    .createOutputTopic(RandomTopology.OUTPUT, TEXT.deserializer(), NUMBER.deserializer())
+                    .readRecordsToList()
+                    .stream()
+                    .map(record -> new Item(RandomTopology.OUTPUT, record.key(), record.value(), record.timestamp()))
+                    .toList();
+        }
+    }
+}

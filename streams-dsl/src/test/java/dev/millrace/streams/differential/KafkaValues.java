@@ -1,0 +1,55 @@
+package dev.millrace.streams.differential;
+
+import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.Joined;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Window;
+import dev.millrace.streams.kstream.Windowed;
+import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.streams.kstream.internals.TimeWindow;
+
+/** Converts keys and options between this library's types and those of Kafka Streams. Other values pass as they are. */
+final class KafkaValues {
+
+    private KafkaValues() {}
+
+    static Object toKafka(Object value) {
+        if (value instanceof KeyValue<?, ?> pair) {
+            return org.apache.kafka.streams.KeyValue.pair(toKafka(pair.key), toKafka(pair.value));
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(KafkaValues::toKafka).toList();
+        } else if (value instanceof Windowed<?> windowed) {
+            return new org.apache.kafka.streams.kstream.Windowed<>(
+                    windowed.key(),
+                    new TimeWindow(windowed.window().start(), windowed.window().end()));
+        } else if (value instanceof Materialized<?, ?> options) {
+            var named = options.storeName() == null
+                    ? org.apache.kafka.streams.kstream.Materialized.with(null, null)
+                    : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
+            return named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde()));
+        } else if (value instanceof Grouped<?, ?> options) {
+            return org.apache.kafka.streams.kstream.Grouped.with(
+                    options.name(), options.keySerde(), options.valueSerde());
+        } else if (value instanceof Joined<?, ?> options) {
+            return org.apache.kafka.streams.kstream.Joined.with(
+                    options.keySerde(), options.valueSerde(), null, options.name());
+        }
+        return WindowOperations.toKafka(value);
+    }
+
+    static Object fromKafka(Object value) {
+        if (value instanceof org.apache.kafka.streams.kstream.Windowed<?> windowed) {
+            return new Windowed<>(
+                    windowed.key(),
+                    new Window(windowed.window().start(), windowed.window().end()));
+        }
+        return value;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Serde<Object> erased(Serde<?> serde) {
+        return (Serde<Object>) serde;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.millrace.streams.differential;
+
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Grows a tree of operators from its root: each operation asks for its inputs, down to topics of their own. The same seed gives the same tree.
+ * No record reaches an operator on two ways with different repartition topics, since the order of the two is not defined.
+ */
+final class RandomTopology {
+
+    static final String OUTPUT = "out";
+
+    final Random random;
+    final Sources sources;
+    final List<String> topics = new ArrayList<>();
+    private final StringBuilder text = new StringBuilder();
+    private int depthLeft;
+    private int names;
+
+    RandomTopology(Sources sources, Operation root, int depth, long seed) {
+        this.sources = sources;
+        this.random = new Random(seed);
+        this.depthLeft = depth;
+        KStream<String, Integer> result =
+                root.isTable() ? this.<KTable<String, Integer>>apply(root).toStream() : apply(root);
+        result.to(OUTPUT);
+    }
+
+    KStream<String, Integer> stream() {
+        return depthLeft == 0 ? sources.stream(topic()) : apply(choose(false));
+    }
+
+    KTable<String, Integer> table() {
+        if (depthLeft > 0) {
+            return apply(choose(true));
+        }
+        return random.nextBoolean() ? sources.table(topic()) : sources.table(topic(), Materialized.as(name()));
+    }
+
+    /** Returns the name of a new input topic. */
+    String topic() {
+        String topic = "in-" + topics.size();
+        topics.add(topic);
+        text.append(topic).append(' ');
+        return topic;
+    }
+
+    /** Returns a new name for a store or an operator. */
+    String name() {
+        return "name-" + names++;
+    }
+
+    /** Returns a random length of time, in the steps of the input's timestamps. */
+    Duration duration(int stepsMin, int stepsMax) {
+        Duration duration = Duration.ofMillis(Comparison.TIME_STEP_MS * random.nextInt(stepsMin, stepsMax + 1));
+        text.append(duration.toMillis()).append("ms ");
+        return duration;
+    }
+
+    private Operation choose(boolean table) {
+        List<Operation> fitting =
+                Operation.ALL.stream().filter(each -> each.isTable() == table).toList();
+        return fitting.get(random.nextInt(fitting.size()));
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private <T> T apply(Operation operation) {
+        text.append(operation.name()).append("( ");
+        depthLeft--;
+        Object result = operation.build().apply(this);
+        depthLeft++;
+        text.append(") ");
+        return (T) result;
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.millrace.streams.differential;
+
+import dev.millrace.streams.kstream.Materialized;
+import java.util.List;
+
+/**
+ * The operators of tables, for random topologies. Without a cache, Kafka Streams sends the initializer's result as the old value of a new row, and
+ * operators downstream retract a row that never existed. So aggregates that feed tables start from null here.
+ */
+final class TableOperations {
+
+    private TableOperations() {}
+
+    static List<Operation> all() {
+        return List.of(
+                Operation.table("toTable", in -> in.stream().toTable()),
+                Operation.table("named toTable", in -> in.stream().toTable(Materialized.as(in.name()))),
+                Operation.table("table filter", in -> in.table().filter(Functions::passes)),
+                Operation.table("table mapValues", in -> in.table().mapValues(Functions::changed)),
+                Operation.table("aggregate", in -> in.stream()
+                        .groupByKey()
+                        .aggregate(
+                                () -> null,
+                                (key, value, sum) -> Functions.combine(sum, value),
+                                Materialized.as(in.name()))),
+                Operation.stream(
+                        "count",
+                        in -> in.stream().groupByKey().count().toStream().mapValues(count -> count.intValue())),
+                Operation.table("reduce", in -> in.stream()
+                        .groupBy((key, value) -> Functions.keyOf(value))
+                        .reduce(Functions::combine)));
+    }
+}
