@@ -16,13 +16,13 @@
   <properties>
     <!-- No other module builds beside this one, and many of its tests wait for clients. -->
     <forkCount>${test.forks}</forkCount>
+    <kafka-4.4.version>4.4.0</kafka-4.4.version>
+    <!-- A version that manages Kafka 4.4. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-    </dependency>
+    <!-- kafka-clients is not listed, so that the one behind a user's own kafka-streams is nearer and wins. -->
     <dependency>
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-streams-dsl</artifactId>
@@ -129,4 +129,148 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Runs a part of the tests a second time, on the same classes, with Kafka 4.4. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <kafka.jars>${project.build.directory}/kafka</kafka.jars>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>kafka-releases</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${kafka.jars}</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams</artifactId>
+                      <version>3.9.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>3.9.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams</artifactId>
+                      <version>4.1.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>4.1.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams</artifactId>
+                      <version>4.2.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>4.2.1</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams</artifactId>
+                      <version>${kafka.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>${kafka.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams</artifactId>
+                      <version>${kafka-4.4.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-clients</artifactId>
+                      <version>${kafka-4.4.version}</version>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.apache.kafka</groupId>
+                      <artifactId>kafka-streams-test-utils</artifactId>
+                      <version>${kafka-4.4.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>kafka-4.4</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/kafka-4.4-reports</reportsDirectory>
+                  <groups>any() | none()</groups>
+                  <includes combine.self="override">
+                    <include>LinkageTest</include>
+                    <include>StoreComparisonTest</include>
+                    <include>MillraceTestDriverTest</include>
+                    <include>RandomTopologiesTest</include>
+                    <include>MillraceStreamsTest</include>
+                    <include>Kafka44Test</include>
+                    <include>OtherReleasesTest</include>
+                    <include>SpringBootTest</include>
+                  </includes>
+                  <classpathDependencyExcludes>
+                    <exclude>org.apache.kafka:kafka-clients</exclude>
+                    <exclude>org.apache.kafka:kafka-streams</exclude>
+                    <exclude>org.apache.kafka:kafka-streams-test-utils</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathElements>
+                    <element>${kafka.jars}/kafka-clients-${kafka-4.4.version}.jar</element>
+                    <element>${kafka.jars}/kafka-streams-${kafka-4.4.version}.jar</element>
+                    <element>${kafka.jars}/kafka-streams-test-utils-${kafka-4.4.version}.jar</element>
+                  </additionalClasspathElements>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-kafka</artifactId>
+                      <version>${spring-boot.version}</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>org.apache.kafka</groupId>
+                          <artifactId>kafka-clients</artifactId>
+                        </exclusion>
+                        <exclusion>
+                          <groupId>org.springframework.boot</groupId>
+                          <artifactId>spring-boot-starter-logging</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <millrace.kafka.jars>${kafka.jars}</millrace.kafka.jars>
+                    <millrace.broker.clients>${kafka.jars}/kafka-clients-${kafka.version}.jar</millrace.broker.clients>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -3,8 +3,6 @@ package dev.millrace.streams.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.broker.Broker;
-import dev.millrace.broker.BrokerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     public final String bootstrap;
     public final Admin admin;
     public final Producer<String, String> producer;
-    private final Broker broker;
+    private final EmbeddedBroker broker;
 
     public EmbeddedCluster(Path folder) {
         this(folder, true);
@@ -37,7 +35,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         String elsewhere = System.getProperty("millrace.conformance.bootstrap");
         broker = elsewhere != null
                 ? null
-                : Broker.start(BrokerConfig.parse(Map.of(
+                : EmbeddedBroker.start(Map.of(
                         "log.dirs",
                         folder.toString(),
                         "listeners",
@@ -51,8 +49,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                         "offsets.topic.num.partitions",
                         "1",
                         "transaction.state.log.num.partitions",
-                        "1")));
-        bootstrap = elsewhere != null ? elsewhere : broker.bootstrapServers();
+                        "1"));
+        bootstrap = elsewhere != null ? elsewhere : broker.bootstrap();
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrap), new StringSerializer(), new StringSerializer());
@@ -110,7 +108,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         producer.close();
         admin.close();
         if (broker != null) {
-            broker.close();
+            broker.stop().run();
         }
     }
 }

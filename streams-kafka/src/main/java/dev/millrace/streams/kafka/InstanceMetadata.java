@@ -2,6 +2,7 @@ package dev.millrace.streams.kafka;
 
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.ThreadStatus;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.streams.LagInfo;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TaskMetadata;
@@ -56,10 +56,9 @@ final class InstanceMetadata {
     private StreamsMetadataState describe(Map<String, Set<TopicPartition>> servers) {
         StreamsConfig config = frontEnd.topology.config();
         HostInfo own = HostInfo.buildFromEndpoint(config.getString(StreamsConfig.APPLICATION_SERVER_CONFIG));
-        var state = new StreamsMetadataState(
+        StreamsMetadataState state = ReleaseAdapter.newMetadataState(
                 new TopologyMetadata(frontEnd.topology.builder(), config),
-                Objects.requireNonNullElse(own, StreamsMetadataState.UNKNOWN_HOST),
-                new LogContext());
+                Objects.requireNonNullElse(own, StreamsMetadataState.UNKNOWN_HOST));
         var hosts = new HashMap<HostInfo, Set<TopicPartition>>();
         var partitions = new HashMap<TopicPartition, PartitionInfo>();
         servers.forEach((server, onBroker) -> {

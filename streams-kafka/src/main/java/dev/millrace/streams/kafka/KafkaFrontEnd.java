@@ -6,6 +6,8 @@ import dev.millrace.streams.kafka.node.NodeEnvironment;
 import dev.millrace.streams.kafka.node.NodeGraph;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
+import dev.millrace.streams.kafka.release.QueryIsolation;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.runtime.ClientSupplier;
@@ -27,7 +29,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.KafkaClientSupplier;
 import org.apache.kafka.streams.KafkaStreams;
@@ -44,6 +45,8 @@ final class KafkaFrontEnd implements FrontEnd {
 
     final KafkaTopology topology;
     final Settings settings;
+    final String clientId;
+    final QueryIsolation queryIsolation;
     final RestoreProgress restoring = new RestoreProgress();
 
     /** Completes when the global stores are loaded or the application has ended, or with the reason why they can't be loaded. */
@@ -51,7 +54,6 @@ final class KafkaFrontEnd implements FrontEnd {
 
     private final SuppliedClients clients;
     private final Time time;
-    private final String clientId;
     private final Metrics registry;
     private final StreamsMetricsImpl metrics;
     private @Nullable GlobalThread global;
@@ -62,6 +64,7 @@ final class KafkaFrontEnd implements FrontEnd {
             throw new TopologyException("it reads no topic: add a source or a global table.");
         }
         this.settings = EngineSettings.of(topology);
+        this.queryIsolation = new QueryIsolation(config);
         this.clients = new SuppliedClients(supplier, config);
         this.time = time;
         this.clientId =
@@ -134,7 +137,7 @@ final class KafkaFrontEnd implements FrontEnd {
 
     private NodeEnvironment environment(Function<TaskId, Path> folders) {
         int threads = Math.max(1, settings.threads() + (topology.builder().hasGlobalStores() ? 1 : 0));
-        var cache = new ThreadCache(new LogContext(), settings.cacheBytes() / threads, metrics);
+        ThreadCache cache = ReleaseAdapter.newThreadCache(settings.cacheBytes() / threads, metrics);
         return new NodeEnvironment(
                 topology, metrics, cache, () -> Instant.ofEpochMilli(time.milliseconds()), folders, restoring);
     }

@@ -3,10 +3,12 @@ package dev.millrace.streams.kafka;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.kafka.node.NodeGraph;
+import dev.millrace.streams.kafka.release.QueryIsolation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.InvalidStateStorePartitionException;
@@ -24,7 +26,7 @@ import org.apache.kafka.streams.state.internals.GlobalStateStoreProvider;
 import org.apache.kafka.streams.state.internals.StateStoreProvider;
 
 /** Answers interactive queries from the stores of this instance's running tasks. Any thread. */
-record LocalQueries(StreamsApplication application, InternalTopologyBuilder topology) {
+record LocalQueries(StreamsApplication application, InternalTopologyBuilder topology, QueryIsolation isolation) {
 
     /** Returns a view that finds the store's present partitions at each call. */
     <T> T store(StoreQueryParameters<T> parameters) {
@@ -45,6 +47,11 @@ record LocalQueries(StreamsApplication application, InternalTopologyBuilder topo
                                             + " is not of the queried type, or this instance has no partition of it.");
                                 }
                                 return views;
+                            }
+
+                            @SuppressWarnings("UnusedMethod") // Overrides a method of Kafka Streams 4.4.
+                            public IsolationLevel defaultIsolationLevel() {
+                                return isolation.defaultLevel();
                             }
                         },
                         parameters.storeName());
@@ -73,7 +80,7 @@ record LocalQueries(StreamsApplication application, InternalTopologyBuilder topo
     }
 
     <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
-        var config = new QueryConfig(request.executionInfoEnabled());
+        QueryConfig config = isolation.configFor(request);
         var result = new StateQueryResult<R>();
         if (topology.globalStateStores().containsKey(request.getStoreName())) {
             result.setGlobalResult(

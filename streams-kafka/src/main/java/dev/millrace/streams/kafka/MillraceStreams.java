@@ -6,6 +6,8 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.kafka.node.Failures;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
+import dev.millrace.streams.kafka.release.KafkaRelease;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.StreamThread;
 import java.time.Duration;
@@ -18,6 +20,8 @@ import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.ClientInstanceIds;
@@ -39,6 +43,7 @@ import org.apache.kafka.streams.internals.metrics.ClientMetrics;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.processor.StreamPartitioner;
+import org.apache.kafka.streams.processor.internals.DefaultStreamPartitioner;
 import org.apache.kafka.streams.processor.internals.StreamsMetadataState;
 import org.apache.kafka.streams.query.StateQueryRequest;
 import org.apache.kafka.streams.query.StateQueryResult;
@@ -49,7 +54,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code KafkaStreams streams = new MillraceStreams(builder.build(), properties);}</pre>
  *
- * <p>It replaces every public method of its superclass, whose own runtime never starts. Any thread.
+ * <p>It replaces every public method of its superclass, whose own runtime never starts. The constructors throw {@link IllegalStateException}
+ * unless kafka-streams and kafka-clients are both of release 4.3 or both of 4.4. Any thread.
  */
 public final class MillraceStreams extends KafkaStreams {
 
@@ -66,19 +72,19 @@ public final class MillraceStreams extends KafkaStreams {
     private final InstanceMetadata metadata;
 
     public MillraceStreams(Topology topology, Properties config) {
-        this(topology, new StreamsConfig(config));
+        this(topology, parse(config));
     }
 
     public MillraceStreams(Topology topology, Properties config, KafkaClientSupplier clients) {
-        this(topology, new StreamsConfig(config), clients);
+        this(topology, parse(config), clients);
     }
 
     public MillraceStreams(Topology topology, Properties config, Time time) {
-        this(topology, new StreamsConfig(config), time);
+        this(topology, parse(config), time);
     }
 
     public MillraceStreams(Topology topology, Properties config, KafkaClientSupplier clients, Time time) {
-        this(new KafkaFrontEnd(topology, new StreamsConfig(config), clients, time));
+        this(frontEnd(topology, parse(config), clients, time));
     }
 
     public MillraceStreams(Topology topology, StreamsConfig config) {
@@ -86,25 +92,42 @@ public final class MillraceStreams extends KafkaStreams {
     }
 
     public MillraceStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clients) {
-        this(new KafkaFrontEnd(topology, config, clients, Time.SYSTEM));
+        this(frontEnd(topology, config, clients, Time.SYSTEM));
     }
 
     public MillraceStreams(Topology topology, StreamsConfig config, Time time) {
-        this(new KafkaFrontEnd(topology, config, config.getKafkaClientSupplier(), time));
+        this(frontEnd(topology, config, config.getKafkaClientSupplier(), time));
     }
 
     private MillraceStreams(KafkaFrontEnd frontEnd) {
-        super(IdleClient.topology(), IdleClient.config(), new IdleClient());
+        this(frontEnd, IdleClient.named(frontEnd.settings.applicationId(), frontEnd.clientId));
+    }
+
+    private MillraceStreams(KafkaFrontEnd frontEnd, IdleClient idle) {
+        super(idle.topology(), idle.config(), idle.clients());
         this.frontEnd = frontEnd;
         this.application = new StreamsApplication(frontEnd, frontEnd.settings);
         this.lifecycle = new Lifecycle(application);
-        this.queries = new LocalQueries(application, frontEnd.topology.builder());
+        this.queries = new LocalQueries(application, frontEnd.topology.builder(), frontEnd.queryIsolation);
         this.metadata = new InstanceMetadata(application, frontEnd);
         ClientMetrics.addApplicationIdMetric(frontEnd.streamsMetrics(), frontEnd.settings.applicationId());
         ClientMetrics.addStateMetric(frontEnd.streamsMetrics(), (config, nowMs) -> state().name());
         ClientMetrics.addNumAliveStreamThreadMetric(
                 frontEnd.streamsMetrics(),
                 (config, nowMs) -> application.threads().size());
+    }
+
+    // Each constructor checks the release first: with another one, Kafka's classes and ours fail to link.
+
+    private static StreamsConfig parse(Properties config) {
+        KafkaRelease.require();
+        return new StreamsConfig(config);
+    }
+
+    private static KafkaFrontEnd frontEnd(
+            Topology topology, StreamsConfig config, KafkaClientSupplier clients, Time time) {
+        KafkaRelease.require();
+        return new KafkaFrontEnd(topology, config, clients, time);
     }
 
     /** Returns the engine's application, for its counters, its failure and {@link StreamsApplication#drained}. */
@@ -285,12 +308,23 @@ public final class MillraceStreams extends KafkaStreams {
 
     @Override
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Serializer<K> serializer) {
-        return instances().keyQueryMetadataForKey(store, key, serializer);
+        return queryMetadataForKey(store, key, new RecordHeaders(), serializer);
+    }
+
+    /** Overrides a method of Kafka Streams 4.4. With 4.3, the headers have no effect. */
+    public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Headers headers, Serializer<K> serializer) {
+        return queryMetadataForKey(store, key, headers, new DefaultStreamPartitioner<>(requireNonNull(serializer)));
     }
 
     @Override
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, StreamPartitioner<? super K, ?> partitioner) {
-        return instances().keyQueryMetadataForKey(store, key, partitioner);
+        return queryMetadataForKey(store, key, new RecordHeaders(), partitioner);
+    }
+
+    /** Overrides a method of Kafka Streams 4.4. With 4.3, the headers have no effect. */
+    public <K> KeyQueryMetadata queryMetadataForKey(
+            String store, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
+        return ReleaseAdapter.metadataForKey(instances(), store, key, headers, partitioner);
     }
 
     private StreamsMetadataState instances() {

@@ -2,17 +2,13 @@ package dev.millrace.streams.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compiles the Java blocks of a page. A block is a class, or statements that continue the page's earlier ones. */
 class DocumentationTest {
 
-    private static final Pattern BLOCK = Pattern.compile("```java\\R(.*?)```", Pattern.DOTALL);
     private static final Pattern IMPORT = Pattern.compile("^import .*;", Pattern.MULTILINE);
 
     private static final String PAGE = """
@@ -69,13 +64,13 @@ class DocumentationTest {
         var imports = new StringBuilder();
         var classes = new StringBuilder();
         var statements = new StringBuilder();
-        List<MatchResult> blocks = BLOCK.matcher(Files.readString(Path.of("../docs", page)))
-                .results()
+        List<String> blocks = JavaBlocks.of(page).stream()
+                .filter(block -> !JavaBlocks.needsSpring(block))
                 .toList();
         assertThat(blocks).isNotEmpty();
-        for (MatchResult block : blocks) {
-            IMPORT.matcher(block.group(1)).results().forEach(line -> imports.append(line.group()));
-            String code = IMPORT.matcher(block.group(1)).replaceAll("").stripLeading();
+        for (String block : blocks) {
+            IMPORT.matcher(block).results().forEach(line -> imports.append(line.group()));
+            String code = IMPORT.matcher(block).replaceAll("").stripLeading();
             if (code.startsWith("public class ")) {
                 classes.append("static ").append(code);
             } else {
@@ -83,9 +78,6 @@ class DocumentationTest {
             }
         }
         Path source = Files.writeString(folder.resolve("Page.java"), PAGE.formatted(imports, classes, statements));
-        var messages = new ByteArrayOutputStream();
-        ToolProvider.getSystemJavaCompiler()
-                .run(null, messages, messages, "-proc:none", "-Xlint:deprecation", source.toString());
-        return messages.toString(StandardCharsets.UTF_8);
+        return JavaBlocks.compile(source);
     }
 }

@@ -4,6 +4,7 @@ import static dev.millrace.streams.process.RecordCollector.BY_KEY;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,7 +63,7 @@ final class NodeOutput implements RecordCollector {
             @Nullable StreamPartitioner<? super K, ? super V> partitioner) {
         Optional<Set<Integer>> chosen = partitioner == null
                 ? Optional.empty()
-                : partitioner.partitions(topic, key, value, partitionCount(topic));
+                : ReleaseAdapter.partitions(partitioner, topic, key, value, headers, partitionCount(topic));
         if (chosen.isEmpty()) {
             send(topic, key, value, headers, null, timestampMs, keys, values, node, caller);
         } else if (chosen.get().isEmpty()) {

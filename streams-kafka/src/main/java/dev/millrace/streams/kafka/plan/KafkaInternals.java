@@ -6,15 +6,20 @@ import java.lang.reflect.Field;
 import org.apache.kafka.streams.Topology;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches members that Kafka Streams keeps to its own packages. They tie this module to one minor release. */
+/** Reaches members that Kafka Streams keeps to its own packages. They tie this module to the releases that it is tested with. */
 public final class KafkaInternals {
 
     private KafkaInternals() {}
 
     /** Finds a class by its name below {@code org.apache.kafka.streams}. */
     public static Class<?> type(String name) {
+        return kafkaType("streams." + name);
+    }
+
+    /** Finds a class by its name below {@code org.apache.kafka}. */
+    public static Class<?> kafkaType(String name) {
         try {
-            return Class.forName("org.apache.kafka.streams." + name, false, Topology.class.getClassLoader());
+            return Class.forName("org.apache.kafka." + name, false, Topology.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw otherRelease(e);
         }
@@ -78,9 +83,10 @@ public final class KafkaInternals {
         throw new NoSuchFieldException(owner.getName() + "." + name);
     }
 
-    private static LinkageError otherRelease(Throwable cause) {
+    /** Reports a build of Kafka that passes for a supported release, but differs from it. */
+    public static LinkageError otherRelease(Throwable cause) {
         return new LinkageError(
-                "The kafka-streams on the class path is not the release that millrace-streams-kafka is built for: use 4.3.x.",
+                "The kafka-streams on the class path differs from those that millrace-streams-kafka is built for: use Apache's 4.3.x or 4.4.x.",
                 cause);
     }
 }

@@ -4,8 +4,9 @@ import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.state.Tables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.apache.kafka.streams.processor.StateStore;
-import org.apache.kafka.streams.state.internals.RocksDBWindowStore;
 import org.apache.kafka.streams.state.internals.SegmentedBytesStore;
 import org.apache.kafka.streams.state.internals.WrappedStateStore;
 import org.jspecify.annotations.Nullable;
@@ -58,29 +59,52 @@ public final class StoreReplacement {
                 kind(KafkaInternals.field(store, "store")).equals("RocksDBStore")
                         ? new TimestampedTableStore(store.name(), tables, false)
                         : null;
-            case "RocksDBSegmentedBytesStore" -> segmented(store, false, wrappers, tables);
-            case "RocksDBTimestampedSegmentedBytesStore" -> segmented(store, true, wrappers, tables);
+            case "RocksDBWindowStore" ->
+                wraps(store, "RocksDBSegmentedBytesStore") ? windows(store, false, wrappers, tables) : null;
+            case "RocksDBTimestampedWindowStore" ->
+                wraps(store, "RocksDBTimestampedSegmentedBytesStore") ? windows(store, true, wrappers, tables) : null;
+            case "RocksDBSessionStore" ->
+                wraps(store, "RocksDBSegmentedBytesStore")
+                        ? new SessionView(segmented(store, false, tables, sequence -> {}))
+                        : null;
             case "RocksDBVersionedStore" ->
                 new VersionedTableStore(store.name(), tables, segments(store, "segmentStores"));
             default -> null;
         };
     }
 
-    private static StateStore segmented(
-            StateStore store, boolean timestamped, List<StateStore> wrappers, Tables tables) {
-        var layout = new SegmentLayout(
-                (SegmentedBytesStore.KeySchema) KafkaInternals.field(store, "keySchema"), timestamped);
+    private static boolean wraps(StateStore store, String kind) {
+        return kind(KafkaInternals.field(store, "wrapped")).equals(kind);
+    }
+
+    private static StateStore windows(StateStore store, boolean timestamped, List<StateStore> wrappers, Tables tables) {
         Class<?> logging = KafkaInternals.type("state.internals.ChangeLoggingWindowBytesStore");
         List<StateStore> numbering = wrappers.stream()
-                .filter(wrapper -> wrapper instanceof RocksDBWindowStore || logging.isInstance(wrapper))
-                .filter(wrapper -> (boolean) KafkaInternals.field(wrapper, "retainDuplicates"))
+                .filter(wrapper -> logging.isInstance(wrapper) && retainsDuplicates(wrapper))
                 .toList();
-        return new SegmentedTableStore(
-                store.name(),
-                tables,
-                layout,
-                segments(store, "segments"),
-                sequence -> numbering.forEach(wrapper -> KafkaInternals.setField(wrapper, "seqnum", sequence)));
+        var lastSequence = new AtomicInteger();
+        SegmentedBytesStore segmented = segmented(store, timestamped, tables, sequence -> {
+            lastSequence.set(sequence);
+            numbering.forEach(wrapper -> KafkaInternals.setField(wrapper, "seqnum", sequence));
+        });
+        long sizeMs = (long) KafkaInternals.field(store, "windowSize");
+        AtomicInteger lastDuplicate = retainsDuplicates(store) ? lastSequence : null;
+        return timestamped
+                ? new WindowView.Timestamped(segmented, sizeMs, lastDuplicate)
+                : new WindowView(segmented, sizeMs, lastDuplicate);
+    }
+
+    private static boolean retainsDuplicates(StateStore store) {
+        return (boolean) KafkaInternals.field(store, "retainDuplicates");
+    }
+
+    /** Returns the replacement for the segmented store inside one of Kafka's window or session stores. */
+    private static SegmentedBytesStore segmented(
+            StateStore outer, boolean timestamped, Tables tables, IntConsumer continueSequence) {
+        var store = (StateStore) KafkaInternals.field(outer, "wrapped");
+        var layout = new SegmentLayout(
+                (SegmentedBytesStore.KeySchema) KafkaInternals.field(store, "keySchema"), timestamped);
+        return new SegmentedTableStore(store.name(), tables, layout, segments(store, "segments"), continueSequence);
     }
 
     private static Segments segments(StateStore store, String field) {

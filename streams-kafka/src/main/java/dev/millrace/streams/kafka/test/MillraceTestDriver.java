@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka.test;
 
+import dev.millrace.streams.kafka.release.KafkaRelease;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,12 +37,18 @@ public class MillraceTestDriver extends TestStores implements Closeable {
     }
 
     public MillraceTestDriver(Topology topology, Properties config, @Nullable Instant wallClock) {
-        this(new TestInstance(new TestEnvironment(topology, config, wallClock), null));
+        this(open(topology, config, wallClock, null));
     }
 
     private MillraceTestDriver(TestInstance instance) {
         super(instance, null);
         this.instance = instance;
+    }
+
+    private static TestInstance open(
+            Topology topology, Properties config, @Nullable Instant wallClock, @Nullable Integer partitions) {
+        KafkaRelease.require(); // With another release, the next line fails to link.
+        return new TestInstance(new TestEnvironment(topology, config, wallClock), partitions);
     }
 
     /**
@@ -53,7 +60,7 @@ public class MillraceTestDriver extends TestStores implements Closeable {
         if (partitions < 1) {
             throw new IllegalArgumentException("partitions is " + partitions + ": set it to 1 or more.");
         }
-        return new MillraceTestDriver(new TestInstance(new TestEnvironment(topology, config, null), partitions));
+        return new MillraceTestDriver(open(topology, config, null, partitions));
     }
 
     /** Returns a topic whose records have the present wall-clock time, unless they bring their own. */

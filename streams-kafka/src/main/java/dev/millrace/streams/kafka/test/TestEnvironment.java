@@ -3,6 +3,7 @@ package dev.millrace.streams.kafka.test;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,14 +15,12 @@ import java.util.UUID;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.Sensor;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.processor.internals.ClientUtils;
 import org.apache.kafka.streams.processor.internals.metrics.StreamsMetricsImpl;
-import org.apache.kafka.streams.state.internals.ThreadCache;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the settings, the clock, the metrics and the state folder of a driver. */
@@ -45,7 +44,7 @@ final class TestEnvironment {
         nodes = new NodeEnvironment(
                 topology,
                 metrics,
-                new ThreadCache(new LogContext(), topology.builder().topologyConfigs().cacheSize, metrics),
+                ReleaseAdapter.newThreadCache(topology.builder().topologyConfigs().cacheSize, metrics),
                 () -> Instant.ofEpochMilli(time.milliseconds()),
                 task -> folder.resolve(task.toString()),
                 null);

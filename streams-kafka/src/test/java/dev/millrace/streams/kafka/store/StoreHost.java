@@ -3,6 +3,7 @@ package dev.millrace.streams.kafka.store;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
 import dev.millrace.streams.kafka.node.NodeGraph;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
+import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.TaskSetup;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
@@ -32,7 +32,6 @@ import org.apache.kafka.streams.processor.internals.ProcessorRecordContext;
 import org.apache.kafka.streams.processor.internals.metrics.StreamsMetricsImpl;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.internals.CachedStateStore;
-import org.apache.kafka.streams.state.internals.ThreadCache;
 
 /** Runs one store with all its wrappers in a task without a broker: on Kafka's RocksDB store, or on a table. */
 final class StoreHost<S extends StateStore> implements AutoCloseable {
@@ -67,7 +66,7 @@ final class StoreHost<S extends StateStore> implements AutoCloseable {
                         topology,
                         new StreamsConfig(Map.of("application.id", "test", "bootstrap.servers", "localhost:1"))),
                 metrics,
-                new ThreadCache(new LogContext(), 1000, metrics),
+                ReleaseAdapter.newThreadCache(1000, metrics),
                 () -> Instant.EPOCH,
                 task -> folder,
                 null);
