@@ -4,7 +4,9 @@ import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.stage.TopologyGraph;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamsBuilder {
 
     private final TopologyGraph graph = new TopologyGraph();
+    private TimePolicy time = TimePolicy.BY_RECORDS;
 
     /** Reads a topic with the application's default serdes. */
     public <K, V> KStream<K, V> stream(String topic) {
@@ -49,12 +52,30 @@ public final class StreamsBuilder {
     }
 
     /**
+     * Lets the wall clock close windows while the input is idle. Without this, only a later record closes a window. A task's input is idle
+     * when it has had no record for the timeout and none is on its way. Windows whose grace period has not passed stay open.
+     */
+    public StreamsBuilder closeWindowsWhenIdle(Duration timeout) {
+        time = new TimePolicy(positiveMs(timeout, "closeWindowsWhenIdle"), time.jumpMsMax());
+        return this;
+    }
+
+    /**
+     * Limits how far one record may move event time, so that a wrong timestamp in the future does not close all windows. After a real gap
+     * in the input, the second record moves the time all the way.
+     */
+    public StreamsBuilder limitClockJump(Duration max) {
+        time = new TimePolicy(time.idleMs(), positiveMs(max, "limitClockJump"));
+        return this;
+    }
+
+    /**
      * Returns the topology written so far.
      *
      * @throws dev.millrace.streams.errors.TopologyException if the topology can't run, whatever its input
      */
     public Topology build() {
-        return new Topology(graph.plan());
+        return new Topology(graph.plan(time));
     }
 
     /**
@@ -63,5 +84,13 @@ public final class StreamsBuilder {
      */
     public Topology build(@Nullable Properties config) {
         return build();
+    }
+
+    private static long positiveMs(Duration duration, String method) {
+        if (duration.toMillis() <= 0) {
+            throw new IllegalArgumentException(
+                    "The duration of " + method + " is " + duration + ": set it to 1 ms or more.");
+        }
+        return duration.toMillis();
     }
 }

@@ -69,8 +69,8 @@ public final class TopologyGraph {
     }
 
     /** Returns the plan of the topology built so far. */
-    public TopologyPlan plan() {
-        return TopologyPlan.of(nodes, repartitionTopics, TimePolicy.BY_RECORDS);
+    public TopologyPlan plan(TimePolicy time) {
+        return TopologyPlan.of(nodes, repartitionTopics, time);
     }
 
     private <K, V> PlanNode sourceOf(List<String> topics, String name, Consumed<K, V> consumed) {

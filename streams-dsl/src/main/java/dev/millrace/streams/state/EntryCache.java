@@ -63,9 +63,23 @@ final class EntryCache implements TableOwner {
         return entry;
     }
 
+    /** Reads all rows of the table into memory. */
+    void loadAll() {
+        if (complete) {
+            return;
+        }
+        try (Cursor rows = table.scan(
+                windowed ? new KeyRange(prefixed(expiredBeforeMs, new byte[0]), null) : KeyRange.ALL, true)) {
+            for (Row row = rows.next(); row != null; row = rows.next()) {
+                byte[] key = windowed ? Arrays.copyOfRange(row.key(), Long.BYTES, row.key().length) : row.key();
+                findOrAdd(format.readKey(key), windowed ? prefix(row.key()) : StateEntry.NO_WINDOW);
+            }
+        }
+    }
+
     private void load(StateEntry entry) {
         account(entry, 0);
-        if (complete) {
+        if (complete || (windowed && entry.windowStartMs < expiredBeforeMs)) {
             return;
         }
         byte[] key = rowKey(format.keyOf(entry), entry.windowStartMs);

@@ -103,7 +103,7 @@ public final class TaskStore implements RestorableStore {
         return spec;
     }
 
-    /** Returns the number of entries in memory, which in a test driver are all. */
+    /** Returns the number of entries in memory. */
     public int size() {
         return cache.entries.size();
     }
@@ -116,8 +116,9 @@ public final class TaskStore implements RestorableStore {
         return cache.findOrAdd(key, windowStartMs);
     }
 
-    /** Returns the entries in memory, which in a test driver are all. */
+    /** Returns all entries, and reads the stored ones into memory to do so. For test drivers. */
     public Iterator<StateEntry> entries() {
+        cache.loadAll();
         return cache.entries.iterator();
     }
 

@@ -1,17 +1,19 @@
 package dev.millrace.streams.testing;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
+
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.plan.Dataflow;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PartitionCounts;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
 import dev.millrace.streams.process.Counters;
-import dev.millrace.streams.process.InputLag;
-import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
-import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.ReadOnlyWindowStore;
 import dev.millrace.streams.state.StoreView;
@@ -22,9 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -45,21 +45,16 @@ public final class TopologyDriver implements AutoCloseable {
             Map.of(Settings.APPLICATION_ID, "test", Settings.BOOTSTRAP_SERVERS, "none:0");
 
     private final TopologyPlan plan;
-    private final InternalTopics topics;
-    private final PartitionCounts counts;
+    private final Dataflow dataflow;
     private final Map<String, Integer> internalCounts = new HashMap<>();
     private final int partitions;
     private final Counters counters = new Counters();
-    private final TaskBlueprint blueprint;
     private final TopicLog log = new TopicLog();
-    private final Map<TaskId, StreamTask> tasks = new TreeMap<>();
-    /** The next offset of each input partition for its task, and the committed one. */
-    private final Map<TopicPartition, Integer> positions = new HashMap<>();
-
-    private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
+    private final List<DrivenTask> tasks = new ArrayList<>();
     private final List<Output> uncommitted = new ArrayList<>();
     private boolean commitsByItself = true;
     private long nowMs;
+    private int rebalances;
 
     private record Output(
             TopicPartition partition,
@@ -73,6 +68,11 @@ public final class TopologyDriver implements AutoCloseable {
         this(topology, Map.of(), 1);
     }
 
+    /** Creates a driver whose wall clock starts at the given time instead of 1970. */
+    public TopologyDriver(Topology topology, Instant wallClockStart) {
+        this(topology, Map.of(), 1, wallClockStart);
+    }
+
     /**
      * Creates a driver.
      *
@@ -80,25 +80,38 @@ public final class TopologyDriver implements AutoCloseable {
      * @param partitions the number of partitions of each external topic
      */
     public TopologyDriver(Topology topology, Map<String, ?> config, int partitions) {
+        this(topology, config, partitions, Instant.EPOCH);
+    }
+
+    public TopologyDriver(Topology topology, Map<String, ?> config, int partitions, Instant wallClockStart) {
         var all = new HashMap<String, Object>(SETTINGS);
         all.putAll(config);
         Settings settings = Settings.parse(all);
         this.plan = topology.plan();
-        this.topics = new InternalTopics(settings.applicationId(), plan);
+        this.dataflow = new Dataflow(plan);
+        this.nowMs = wallClockStart.toEpochMilli();
+        var topics = new InternalTopics(settings.applicationId(), plan);
         this.partitions = partitions;
         var external = new HashMap<String, Integer>();
         plan.externalSourceTopics().forEach(topic -> external.put(topic, partitions));
-        this.counts = PartitionCounts.resolve(plan, external);
+        PartitionCounts counts = PartitionCounts.resolve(plan, external);
         counts.repartitionTopics().forEach((topic, count) -> internalCounts.put(topics.physical(topic), count));
         int dirtyKeysMax = settings.cacheBytes() == 0 ? 0 : Integer.MAX_VALUE;
-        this.blueprint = new TaskBlueprint(
+        var blueprint = new TaskBlueprint(
                 topics,
                 settings.defaults(),
                 settings.failurePolicy(),
                 dirtyKeysMax,
                 counters,
                 () -> Instant.ofEpochMilli(nowMs));
-        counts.tasks().forEach(this::build);
+        for (TaskId id : new TreeSet<>(counts.tasks())) {
+            List<TopicPartition> inputs = plan.subTopologies().get(id.subTopology()).sourceTopics().stream()
+                    .filter(topic -> id.partition() < counts.of(topic))
+                    .map(topic -> new TopicPartition(topics.physical(topic), id.partition()))
+                    .toList();
+            tasks.add(new DrivenTask(id, inputs, log, blueprint, this::collect));
+        }
+        tasks.forEach(DrivenTask::open);
     }
 
     /** Returns a writer for an input topic. */
@@ -125,9 +138,23 @@ public final class TopologyDriver implements AutoCloseable {
         return counters;
     }
 
+    /** Moves the wall clock. Timers fire, and windows close in the tasks that have had no record for the topology's idle time. */
     public void advanceWallClockTime(Duration time) {
         nowMs += time.toMillis();
+        var idle = new HashMap<DrivenTask, Idleness>();
+        for (DrivenTask task : tasks) {
+            if (task.idleMs(nowMs) >= plan.time().idleMs()) {
+                idle.put(task, new Idleness(nowMs, task.idleMs(nowMs)));
+            }
+        }
         run();
+        closeWindows(idle);
+    }
+
+    /** Declares that the input has ended: operators send all results that they hold back, and the driver commits. */
+    public void endInput() {
+        closeWindows(tasks.stream().collect(toMap(task -> task, task -> Idleness.END_OF_INPUT)));
+        commit();
     }
 
     public long nowMs() {
@@ -147,20 +174,36 @@ public final class TopologyDriver implements AutoCloseable {
         commitOnce();
     }
 
-    /** Drops uncommitted work, rebuilds all tasks from their changelogs, and processes their input again. */
+    /** Drops uncommitted work, rebuilds all tasks from their last checkpoints and their changelogs, and processes their input again. */
     public void crash() {
         uncommitted.clear();
-        positions.clear();
-        committed.forEach((partition, offset) -> positions.put(partition, (int) offset.offset()));
         close();
-        counts.tasks().forEach(this::build);
+        tasks.forEach(DrivenTask::open);
         run();
+    }
+
+    /** Commits, writes checkpoints of all stores and empties their memory, as an application does when its state exceeds the memory. */
+    public void checkpoint() {
+        commit();
+        tasks.forEach(task -> task.tables.checkpoint(nowMs, true));
+    }
+
+    /**
+     * Commits and rebuilds all tasks. Every second one, in turns, stays on its instance and continues from a new checkpoint. The others
+     * move: they replay their changelogs, from an earlier checkpoint if they have one.
+     */
+    public void rebalance() {
+        commit();
+        for (DrivenTask task : tasks) {
+            task.tables.checkpoint(nowMs, (task.id.partition() + rebalances) % 2 == 0);
+        }
+        rebalances++;
+        crash();
     }
 
     @Override
     public void close() {
-        tasks.values().forEach(task -> task.graph().close());
-        tasks.clear();
+        tasks.forEach(DrivenTask::close);
     }
 
     void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
@@ -169,73 +212,47 @@ public final class TopologyDriver implements AutoCloseable {
         run();
     }
 
+    /** Closes upstream first: a task is idle only when no record is on its way to it. */
+    private void closeWindows(Map<DrivenTask, Idleness> idle) {
+        for (SubTopology sub : dataflow.upstreamFirst()) {
+            List<DrivenTask> closing = tasks.stream()
+                    .filter(task -> task.id.subTopology() == sub.id() && idle.containsKey(task))
+                    .toList();
+            if (closing.isEmpty()) {
+                continue;
+            }
+            if (!dataflow.upstreamOf(sub.id()).isEmpty()) {
+                commit();
+            }
+            closing.forEach(task -> task.task().graph().onIdle(requireNonNull(idle.get(task))));
+            run();
+        }
+    }
+
     private void run() {
         do {
             step();
             if (commitsByItself) {
                 commitOnce();
             }
-        } while (hasUnreadInput());
-    }
-
-    private boolean hasUnreadInput() {
-        return tasks.values().stream()
-                .flatMap(task -> task.partitions().stream())
-                .anyMatch(partition ->
-                        positions.getOrDefault(partition, 0) < log.of(partition).size());
+        } while (tasks.stream().anyMatch(DrivenTask::hasUnreadInput));
     }
 
     /** Passes new records to the tasks and processes them. Returns whether there were any. */
     private boolean step() {
-        int processed = 0;
-        for (StreamTask task : tasks.values()) {
-            for (TopicPartition partition : task.partitions()) {
-                List<ConsumerRecord<byte[], byte[]>> records = log.of(partition);
-                int position = positions.getOrDefault(partition, 0);
-                if (position < records.size()) {
-                    task.add(partition, List.copyOf(records.subList(position, records.size())));
-                    positions.put(partition, records.size());
-                }
-            }
-            processed += task.step(nowMs, Integer.MAX_VALUE, InputLag.NONE);
+        boolean processed = false;
+        for (DrivenTask task : tasks) {
+            processed |= task.step(nowMs);
         }
-        return processed > 0;
+        return processed;
     }
 
     private void commitOnce() {
-        for (StreamTask task : tasks.values()) {
-            task.flush();
-            for (TopicPartition partition : task.partitions()) {
-                String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
-                committed.put(partition, new OffsetAndMetadata(positions.getOrDefault(partition, 0), metadata));
-            }
-        }
+        tasks.forEach(DrivenTask::commit);
         for (Output output : List.copyOf(uncommitted)) {
             log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
         }
         uncommitted.clear();
-    }
-
-    private void build(TaskId id) {
-        SubTopology sub = plan.subTopologies().get(id.subTopology());
-        var offsets = new HashMap<TopicPartition, @Nullable OffsetAndMetadata>();
-        for (String topic : sub.sourceTopics()) {
-            if (id.partition() < counts.of(topic)) {
-                var partition = new TopicPartition(topics.physical(topic), id.partition());
-                offsets.put(partition, committed.get(partition));
-            }
-        }
-        var task = new StreamTask(new TaskSetup(id, offsets, this::collect, counters), sub, blueprint);
-        task.graph().changelogs().forEach((topic, store) -> {
-            List<ConsumerRecord<byte[], byte[]>> records = log.of(new TopicPartition(topic, id.partition()));
-            store.onRestoreStart(0, records.size());
-            if (!records.isEmpty()) {
-                store.restore(records);
-            }
-            store.onRestoreEnd();
-        });
-        task.graph().start();
-        tasks.put(id, task);
     }
 
     private void collect(
@@ -254,8 +271,8 @@ public final class TopologyDriver implements AutoCloseable {
     }
 
     private List<TaskStore> parts(String name) {
-        List<TaskStore> parts = tasks.values().stream()
-                .flatMap(task -> task.stores().stream())
+        List<TaskStore> parts = tasks.stream()
+                .flatMap(task -> task.task().stores().stream())
                 .filter(store -> store.spec().name().equals(name))
                 .toList();
         if (parts.isEmpty()) {

@@ -127,7 +127,7 @@ class TopologyDriverTest {
     }
 
     @Property(tries = 60)
-    void is_exact_over_any_partitions_commits_and_crashes(
+    void is_exact_over_any_partitions_commits_crashes_and_rebalances(
             @ForAll @IntRange(min = 1, max = 5) int partitions, @ForAll long seed) {
         var random = new Random(seed);
         var expected = new HashMap<String, Long>();
@@ -143,6 +143,8 @@ class TopologyDriverTest {
                 switch (random.nextInt(12)) {
                     case 0 -> driver.commit();
                     case 1 -> driver.crash();
+                    case 2 -> driver.rebalance();
+                    case 3 -> driver.checkpoint();
                     default -> {}
                 }
             }
@@ -153,6 +155,12 @@ class TopologyDriverTest {
                 assertThat(record.value()).isGreaterThan(before == null ? 0 : before);
             });
             assertThat(last).isEqualTo(expected);
+            var stored = new HashMap<String, Long>();
+            driver.<String, Long>getWindowStore("counts")
+                    .all()
+                    .forEach(row ->
+                            stored.put(row.key.key() + "@" + row.key.window().start(), row.value));
+            assertThat(stored).isEqualTo(expected);
         }
     }
 }

@@ -1,0 +1,101 @@
+package dev.millrace.streams.testing;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.RecordCollector;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.process.TaskSetup;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** A task of a {@link TopologyDriver}, with the parts that outlive it: its committed offsets and its local state. */
+final class DrivenTask {
+
+    final TaskId id;
+    final StoredTables tables;
+
+    private final TopicLog log;
+    private final TaskBlueprint blueprint;
+    private final RecordCollector collector;
+    private final Map<TopicPartition, @Nullable OffsetAndMetadata> committed = new HashMap<>();
+    /** The offset of the next record to pass to the task. */
+    private final Map<TopicPartition, Integer> positions = new HashMap<>();
+
+    private @Nullable StreamTask task;
+    private long lastRecordMs;
+
+    DrivenTask(
+            TaskId id, List<TopicPartition> inputs, TopicLog log, TaskBlueprint blueprint, RecordCollector collector) {
+        this.id = id;
+        this.tables = new StoredTables(log, id.partition());
+        this.log = log;
+        this.blueprint = blueprint;
+        this.collector = collector;
+        inputs.forEach(partition -> committed.put(partition, null));
+    }
+
+    StreamTask task() {
+        return requireNonNull(task, "The driver is closed.");
+    }
+
+    /** Builds the task at its committed state. */
+    void open() {
+        committed.forEach((partition, offset) -> positions.put(partition, offset == null ? 0 : (int) offset.offset()));
+        var built = new StreamTask(
+                new TaskSetup(id, new HashMap<>(committed), collector, blueprint.counters(), tables),
+                blueprint.topics().plan().subTopologies().get(id.subTopology()),
+                blueprint);
+        task = built;
+        lastRecordMs = blueprint.wallClock().millis();
+        tables.restore(built.graph().changelogs());
+        built.graph().start();
+    }
+
+    void close() {
+        if (task != null) {
+            task.graph().close();
+            task = null;
+        }
+    }
+
+    boolean hasUnreadInput() {
+        return positions.entrySet().stream()
+                .anyMatch(at -> at.getValue() < log.of(at.getKey()).size());
+    }
+
+    /** Passes new records to the task and processes them. Returns whether there were any. */
+    boolean step(long nowMs) {
+        positions.replaceAll((partition, position) -> {
+            List<ConsumerRecord<byte[], byte[]>> records = log.of(partition);
+            task().add(partition, List.copyOf(records.subList(position, records.size())));
+            return records.size();
+        });
+        boolean processed = task().step(nowMs, Integer.MAX_VALUE, InputLag.NONE) > 0;
+        lastRecordMs = processed ? nowMs : lastRecordMs;
+        return processed;
+    }
+
+    /** Returns the time since the task's last record, or since it was built. */
+    long idleMs(long nowMs) {
+        return nowMs - lastRecordMs;
+    }
+
+    /** Flushes the task, and marks its processed records as committed. */
+    void commit() {
+        StreamTask running = task();
+        running.flush();
+        positions.forEach((partition, position) -> {
+            long waiting = running.firstWaitingOffset(partition);
+            String metadata = running.graph().offsetMetadata(running.partitionTimeMs(partition));
+            committed.put(partition, new OffsetAndMetadata(waiting >= 0 ? waiting : position, metadata));
+        });
+    }
+}
