@@ -5,24 +5,29 @@ import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.Row;
 import dev.millrace.streams.state.TableStorage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.EnvOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileWriter;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Keeps a table in a RocksDB database. The changelog serves as its write-ahead log: rows and checkpoint go into one write buffer, which reaches
+ * Keeps a table in a RocksDB database. The changelog serves as its write-ahead log: rows and checkpoint go into one write buffer or file, which reaches
  * the disk whole or not at all. Throws {@link StorageFailure}. The caller serializes all calls, including those to cursors.
  */
 final class RocksStorage implements TableStorage {
@@ -31,15 +36,25 @@ final class RocksStorage implements TableStorage {
     private static final byte ROW_PREFIX = 1;
     private static final byte[] AFTER_ROWS = {ROW_PREFIX + 1};
 
+    private static final int INGESTED_ROWS_MIN = 100_000;
+
     private final RocksDB database;
+    private final RocksOptions shared;
+    private final Path incoming;
     private final Set<Scan> scans = new HashSet<>();
     private byte[] deletedBelow = KeyRange.ALL.from();
 
     RocksStorage(Path folder, RocksOptions shared) {
+        this.shared = shared;
+        this.incoming = folder.resolve("incoming");
         try {
+            // After a crash it may be a second link to a file of the database, which a new write would overwrite.
+            Files.deleteIfExists(incoming);
             database = RocksDB.open(shared.options, folder.toString());
         } catch (RocksDBException e) {
             throw failure(e);
+        } catch (IOException e) {
+            throw new StorageFailure(e, false);
         }
     }
 
@@ -84,13 +99,10 @@ final class RocksStorage implements TableStorage {
         try (var batch = new WriteBatch();
                 var options = new WriteOptions();
                 var flush = new FlushOptions()) {
-            batch.put(CHECKPOINT_KEY, checkpoint.toBytes());
-            for (Row row : changes) {
-                if (row.value() == null) {
-                    batch.delete(rowKey(row.key()));
-                } else {
-                    batch.put(rowKey(row.key()), row.value());
-                }
+            if (changes.size() >= INGESTED_ROWS_MIN) {
+                ingest(changes, checkpoint);
+            } else {
+                add(changes, checkpoint, batch::put, batch::delete);
             }
             if (Arrays.compareUnsigned(deletedBelow, floor) < 0) {
                 batch.deleteRange(rowKey(deletedBelow), rowKey(floor));
@@ -101,6 +113,37 @@ final class RocksStorage implements TableStorage {
         } catch (RocksDBException e) {
             throw failure(e);
         }
+    }
+
+    /** Writes a sorted file, which takes half the time of the way through the write buffer but waits for the disk. */
+    private void ingest(List<Row> changes, Checkpoint checkpoint) throws RocksDBException {
+        try (var environment = new EnvOptions();
+                var file = new SstFileWriter(environment, shared.options);
+                var options = new IngestExternalFileOptions()) {
+            file.open(incoming.toString());
+            add(changes, checkpoint, file::put, file::delete);
+            file.finish();
+            database.ingestExternalFile(List.of(incoming.toString()), options.setMoveFiles(true));
+        }
+    }
+
+    private static void add(List<Row> changes, Checkpoint checkpoint, Put put, Delete delete) throws RocksDBException {
+        put.accept(CHECKPOINT_KEY, checkpoint.toBytes());
+        for (Row row : changes) {
+            if (row.value() == null) {
+                delete.accept(rowKey(row.key()));
+            } else {
+                put.accept(rowKey(row.key()), row.value());
+            }
+        }
+    }
+
+    private interface Put {
+        void accept(byte[] key, byte[] value) throws RocksDBException;
+    }
+
+    private interface Delete {
+        void accept(byte[] key) throws RocksDBException;
     }
 
     @Override

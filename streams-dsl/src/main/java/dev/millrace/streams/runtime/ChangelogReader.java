@@ -106,6 +106,9 @@ final class ChangelogReader implements AutoCloseable {
                 restoration.table.advance(Math.min(position, restoration.end));
             }
             if (position >= restoration.end) {
+                if (restoration.table != null) {
+                    restoration.table.onRestoreEnd(System.currentTimeMillis());
+                }
                 restoration.store.onRestoreEnd();
                 done.add(changelog);
             }

@@ -16,6 +16,7 @@ final class LocalTable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalTable.class);
     private static final long UNKNOWN = -1;
+    private static final long UNSAVED_RESTORATION_MAX = 50_000;
 
     final TaskSlot slot;
     final @Nullable TopicPartition changelog;
@@ -80,6 +81,13 @@ final class LocalTable {
     /** Records that the rows include all committed changes before the offset. */
     void advance(long next) {
         offset = Math.max(offset, next);
+    }
+
+    /** Saves a long restoration, whose rows would take too much memory once the task uses them. */
+    void onRestoreEnd(long wallClockMs) {
+        if (tail() >= UNSAVED_RESTORATION_MAX) {
+            checkpoint(wallClockMs, false);
+        }
     }
 
     /** Returns the number of offsets that a restart would replay. */

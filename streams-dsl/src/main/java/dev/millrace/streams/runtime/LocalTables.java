@@ -117,12 +117,18 @@ final class LocalTables {
             checkpointUnlogged(closing);
         }
         boolean refresh = nowMs - refreshedAtMs >= REFRESH_INTERVAL_MS;
-        long tails = tables.stream().mapToLong(LocalTable::tail).sum();
+        // A restoration writes only when the memory is used up, and at its end: few large files need no compaction.
+        long tails = tables.stream()
+                .filter(table -> table.slot.running())
+                .mapToLong(LocalTable::tail)
+                .sum();
         boolean busy = nowMs - checkpointAtMs >= settings.checkpointIntervalMs() && tails >= BUSY_TAIL_MIN;
         if (closing || refresh || busy) {
             for (LocalTable table : tables) {
                 // Under load, tails below the average wait, which makes fewer and larger files.
-                if (refresh || table.tail() >= (closing ? 1 : tails / tables.size())) {
+                boolean due =
+                        closing ? table.tail() > 0 : table.slot.running() && table.tail() >= tails / tables.size();
+                if (refresh || due) {
                     table.checkpoint(System.currentTimeMillis(), false);
                 }
             }

@@ -26,6 +26,9 @@ public final class ByteTable {
     private final boolean cachesReads;
     private Map<Slot, Slot> slots = new HashMap<>();
     private List<Slot> changed = new ArrayList<>();
+    /** Rows from the changelog. They have no slots until the table is used, and a checkpoint before that writes them as they are. */
+    private PackedRows restored = new PackedRows();
+
     /** Built by the first scan, and kept across checkpoints while scans go on: most tables are never scanned. */
     private @Nullable SortedChanges sorted;
 
@@ -82,6 +85,7 @@ public final class ByteTable {
     }
 
     public synchronized byte @Nullable [] get(byte[] key) {
+        unpack();
         var probe = new Slot(key);
         Slot slot = slots.get(probe);
         if (slot != null) {
@@ -99,6 +103,7 @@ public final class ByteTable {
 
     /** Sets the value of a key. Null deletes it. */
     public synchronized void put(byte[] key, byte @Nullable [] value) {
+        unpack();
         var probe = new Slot(key);
         Slot slot = slots.putIfAbsent(probe, probe);
         if (slot == null) {
@@ -116,7 +121,28 @@ public final class ByteTable {
         }
     }
 
+    /** Does the same as {@link #put}, faster for many rows that are not read in between. */
+    public synchronized void restore(byte[] key, byte @Nullable [] value) {
+        if (slots.isEmpty() && sorted == null) {
+            restored.add(key, value);
+        } else {
+            put(key, value);
+        }
+    }
+
+    private void unpack() {
+        PackedRows rows = restored;
+        if (rows.size() > 0) {
+            restored = new PackedRows();
+            for (int index = 0; index < rows.size(); index++) {
+                Row row = rows.get(index);
+                put(row.key(), row.value());
+            }
+        }
+    }
+
     public synchronized Cursor scan(KeyRange range, boolean forward) {
+        unpack();
         if (range.endsBefore(range.from())) {
             return () -> null;
         }
@@ -151,6 +177,7 @@ public final class ByteTable {
     }
 
     public synchronized long estimatedRows() {
+        unpack();
         long rows = storage.estimatedRows();
         for (Slot slot : changed) {
             rows += (slot.value == null ? 0 : 1) - (isStored(slot) ? 1 : 0);
@@ -161,6 +188,7 @@ public final class ByteTable {
     /** Returns an estimate of the heap that changes and cached rows take, including the owner's. The task's thread only. */
     public synchronized long heapBytes() {
         return slotBytes
+                + restored.heapBytes()
                 + residentBytes
                 + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES)
                 + owner.cachedBytes();
@@ -180,15 +208,15 @@ public final class ByteTable {
     }
 
     private synchronized void write(Checkpoint checkpoint, boolean evict) {
-        var rows = new ArrayList<Row>(changed.size());
+        PackedRows rows = restored;
+        restored = new PackedRows();
         for (Slot slot : changed) {
             boolean withoutEffect = slot.value == null && Boolean.FALSE.equals(slot.stored);
-            if (!withoutEffect && Arrays.compareUnsigned(slot.key, floor) >= 0) {
-                rows.add(new Row(slot.key, slot.value));
+            if (!withoutEffect) {
+                rows.add(slot.key, slot.value);
             }
         }
-        rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
-        storage.write(rows, floor, checkpoint);
+        storage.write(rows.sorted(floor), floor, checkpoint);
         if (evict || !cachesReads || storage.isOnHeap()) {
             slots = new HashMap<>();
             slotBytes = 0;

@@ -19,6 +19,8 @@ final class EntryCache implements TableOwner {
     /** The heap that an entry takes besides the bytes of key and value. */
     private static final int ENTRY_BYTES = 128;
 
+    private static final long RESTORED_AS_OBJECTS_MAX = 50_000;
+
     final StateTable entries;
     boolean keepsSent;
 
@@ -120,10 +122,15 @@ final class EntryCache implements TableOwner {
         }
     }
 
+    /** Has the records of a long changelog go to the table without becoming objects. */
+    void onRestoreStart(long records) {
+        complete &= records < RESTORED_AS_OBJECTS_MAX;
+    }
+
     void restore(byte[] recordKey, byte @Nullable [] value, long timestampMs) {
         long windowStartMs = format.readWindowStart(recordKey);
         if (!complete && entries.size() == 0) {
-            table.put(
+            table.restore(
                     rowKey(format.withoutWindow(recordKey), windowStartMs),
                     value == null ? null : prefixed(timestampMs, value));
             return;

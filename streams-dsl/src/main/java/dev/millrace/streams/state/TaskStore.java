@@ -186,6 +186,11 @@ public final class TaskStore implements RestorableStore {
     }
 
     @Override
+    public void onRestoreStart(long startOffset, long endOffset) {
+        cache.onRestoreStart(endOffset - startOffset);
+    }
+
+    @Override
     public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
         for (ConsumerRecord<byte[], byte[]> record : records) {
             try {

@@ -100,6 +100,28 @@ class StateDirectoryTest {
         assertThat(Files.exists(root.resolve("tables/log-1/rocksdb"))).isEqualTo(heapBytes != ROOMY);
     }
 
+    @Test
+    void a_long_restoration_replaces_and_deletes_stored_rows_and_outlives_its_process() {
+        int keys = 150_000;
+        try (DiskStorage storage = filled(directory(TIGHT))) {
+            var table = new ByteTable(storage, new Owner());
+            IntStream.range(2000, keys).forEach(key -> table.restore(bytes("" + key), bytes("new")));
+            table.restore(bytes("1001"), null);
+            table.restore(bytes("2001"), null);
+            table.checkpoint(Uuid.ZERO_UUID, 9, 0, false);
+            table.restore(bytes("2002"), bytes("unsaved"));
+
+            assertThat(table.get(bytes("2002"))).isEqualTo(bytes("unsaved"));
+        }
+        try (DiskStorage again = directory(TIGHT).open("log", TASK)) {
+            assertThat(again.checkpoint().offset()).isEqualTo(9);
+            assertThat(read(again.scan(KeyRange.ALL, true)))
+                    .hasSize(keys - 1002)
+                    .contains("1000=v", "2000=new", "2002=new")
+                    .doesNotContain("1001=v", "2001=v", "2001=new");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {ROOMY, TIGHT})
     void scans_follow_a_moving_range_of_keys_in_bounded_memory(long heapBytes) {

@@ -34,7 +34,8 @@ class KeyValueTableStore extends TableStore implements KeyValueStore<Bytes, byte
 
     @Override
     void restore(Collection<ConsumerRecord<byte[], byte[]>> records) {
-        records.forEach(record -> table().put(record.key(), record.value() == null ? null : stored(record.value())));
+        records.forEach(
+                record -> table().restore(record.key(), record.value() == null ? null : stored(record.value())));
     }
 
     @Override

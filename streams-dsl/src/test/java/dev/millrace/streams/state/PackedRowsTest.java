@@ -1,0 +1,67 @@
+package dev.millrace.streams.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class PackedRowsTest {
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    /** Zero is also the padding of short keys, and the last one is negative as a byte. */
+    private static final byte[] KEY_BYTES = {0, 0, 0, 1, (byte) 0xFF};
+
+    @Test
+    void sorting_gives_the_last_change_of_each_key_from_the_floor_on() {
+        for (int seed = 0; seed < 100; seed++) {
+            var random = new Random(seed);
+            var rows = new PackedRows();
+            var expected = new TreeMap<byte[], Row>(Arrays::compareUnsigned);
+            for (int left = random.nextInt(600); left > 0; left--) {
+                var row = new Row(
+                        key(random),
+                        random.nextInt(5) == 0 ? null : Integer.toString(left).getBytes(StandardCharsets.UTF_8));
+                rows.add(row.key(), row.value());
+                expected.put(row.key(), row);
+            }
+            byte[] floor = random.nextBoolean() ? new byte[0] : key(random);
+
+            assertThat(text(rows.sorted(floor)))
+                    .as("seed %d", seed)
+                    .isEqualTo(text(expected.tailMap(floor).values()));
+        }
+    }
+
+    @Test
+    void equal_keys_may_be_longer_than_a_page() {
+        var rows = new PackedRows();
+        rows.add(new byte[1_000_000], new byte[] {1});
+        rows.add(new byte[1_000_000], new byte[] {2});
+
+        assertThat(rows.sorted(new byte[0]))
+                .singleElement()
+                .extracting(Row::value)
+                .isEqualTo(new byte[] {2});
+    }
+
+    private static byte[] key(Random random) {
+        byte[] key = new byte[random.nextInt(11)];
+        for (int at = 0; at < key.length; at++) {
+            key[at] = KEY_BYTES[random.nextInt(KEY_BYTES.length)];
+        }
+        return key;
+    }
+
+    private static List<String> text(Collection<Row> rows) {
+        return rows.stream()
+                .map(row -> HEX.formatHex(row.key()) + "=" + (row.value() == null ? null : HEX.formatHex(row.value())))
+                .toList();
+    }
+}
