@@ -1,12 +1,13 @@
 package dev.millrace.streams.kafka.store;
 
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.SegmentLayout;
+import dev.millrace.streams.state.SegmentSearch;
+import dev.millrace.streams.state.Segments;
 import dev.millrace.streams.state.Tables;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -14,12 +15,15 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.internals.SegmentedBytesStore;
+import org.apache.kafka.streams.state.internals.SessionKeySchema;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the windows or sessions of a store, and drops them when they leave its retention. */
 final class SegmentedTableStore extends TableStore implements SegmentedBytesStore {
 
+    private final KeySchema schema;
     private final SegmentLayout layout;
+    private final boolean timestamped;
     private final IntConsumer continueSequence;
     private final Segments segments;
     private int lastSequence;
@@ -30,16 +34,25 @@ final class SegmentedTableStore extends TableStore implements SegmentedBytesStor
      * @param continueSequence receives the last restored sequence number, so that new duplicates don't overwrite old ones
      */
     SegmentedTableStore(
-            String name, Tables tables, SegmentLayout layout, Segments segments, IntConsumer continueSequence) {
+            String name,
+            Tables tables,
+            KeySchema schema,
+            boolean timestamped,
+            Segments segments,
+            IntConsumer continueSequence) {
         super(name, tables);
-        this.layout = layout;
+        this.schema = schema;
+        this.layout = schema instanceof SessionKeySchema ? SegmentLayout.SESSIONS : SegmentLayout.WINDOWS;
+        this.timestamped = timestamped;
         this.segments = segments;
         this.continueSequence = continueSequence;
     }
 
     @Override
     public String layout() {
-        return layout.name() + segments.layout();
+        return (layout == SegmentLayout.SESSIONS ? "sessions" : "windows")
+                + (timestamped ? "-timestamped/" : "/")
+                + segments.layout();
     }
 
     @Override
@@ -87,9 +100,8 @@ final class SegmentedTableStore extends TableStore implements SegmentedBytesStor
     /** Advances the stream time for a write. Returns the row's key, or null if its segment has expired. */
     private byte @Nullable [] admit(byte[] key) {
         long timeMs = layout.timeMs(key);
-
-        if (!layout.sessions()) {
-            lastSequence = ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
+        if (layout == SegmentLayout.WINDOWS) {
+            lastSequence = (int) layout.qualifier(key);
         }
         return segments.admit(timeMs, table()) ? SegmentLayout.rowKey(segments.of(timeMs), key) : null;
     }
@@ -144,82 +156,51 @@ final class SegmentedTableStore extends TableStore implements SegmentedBytesStor
 
     private RowIterator ofKey(Bytes key, long wantedFromMs, long toMs, boolean forward) {
         long fromMs = Math.max(wantedFromMs, retainedFromMs());
-        return new RowIterator(
-                this,
-                new Search(
-                        segmentsOf(fromMs, toMs),
-                        layout.schema().lowerRangeFixedSize(key, fromMs),
-                        layout.schema().upperRangeFixedSize(key, toMs),
-                        row -> layout.matches(row, key, key, fromMs, toMs),
-                        forward),
-                SegmentLayout.PREFIX_BYTES);
+        return search(
+                schema.lowerRangeFixedSize(key, fromMs),
+                schema.upperRangeFixedSize(key, toMs),
+                segmentsOf(fromMs, toMs),
+                row -> layout.matches(row, key.get(), key.get(), fromMs, toMs),
+                forward);
     }
 
     private RowIterator ofKeys(
             @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long wantedFromMs, long toMs, boolean forward) {
         long fromMs = Math.max(wantedFromMs, retainedFromMs());
-        return new RowIterator(
-                this,
-                new Search(
-                        segmentsOf(fromMs, toMs),
-                        layout.schema().lowerRange(keyFrom, fromMs),
-                        layout.schema().upperRange(keyTo, toMs),
-                        row -> layout.matches(row, keyFrom, keyTo, fromMs, toMs),
-                        forward),
-                SegmentLayout.PREFIX_BYTES);
+        return search(
+                schema.lowerRange(keyFrom, fromMs),
+                schema.upperRange(keyTo, toMs),
+                segmentsOf(fromMs, toMs),
+                row -> layout.matches(row, bytes(keyFrom), bytes(keyTo), fromMs, toMs),
+                forward);
     }
 
-    /** A session lies in the segment of its end, which may be any time after the latest start. */
-    private Collection<Long> segmentsOf(long fromMs, long toMs) {
-        return segments.between(fromMs, layout.sessions() ? Long.MAX_VALUE : toMs);
+    private RowIterator search(
+            @Nullable Bytes first,
+            @Nullable Bytes last,
+            NavigableSet<Long> searched,
+            Predicate<byte[]> filter,
+            boolean forward) {
+        var rows = new SegmentSearch(this::table, searched, bytes(first), bytes(last), filter, forward);
+        return new RowIterator(this, rows, SegmentLayout.PREFIX_BYTES);
+    }
+
+    /**
+     * Returns a copy, since an iterator must not reach segments that are added after it was opened. A session lies in the segment of its end, which
+     * may be any time after the latest start.
+     */
+    private NavigableSet<Long> segmentsOf(long fromMs, long toMs) {
+        var copy = new TreeSet<Long>();
+        segments.between(fromMs, layout == SegmentLayout.SESSIONS ? Long.MAX_VALUE : toMs)
+                .forEach(copy::add);
+        return copy;
     }
 
     private long retainedFromMs() {
         return segments.horizonMs() + 1;
     }
 
-    /** Reads the same range of one segment after the other. */
-    private final class Search implements Cursor {
-        private final ArrayDeque<Long> remaining = new ArrayDeque<>();
-        private final @Nullable Bytes first;
-        private final @Nullable Bytes last;
-        private final Predicate<byte[]> filter;
-        private final boolean forward;
-        private Cursor current = () -> null;
-
-        Search(
-                Collection<Long> searched,
-                @Nullable Bytes first,
-                @Nullable Bytes last,
-                Predicate<byte[]> filter,
-                boolean forward) {
-            searched.forEach(remaining::add);
-            this.first = first;
-            this.last = last;
-            this.filter = filter;
-            this.forward = forward;
-        }
-
-        @Override
-        public @Nullable Row next() {
-            while (true) {
-                for (Row row = current.next(); row != null; row = current.next()) {
-                    if (filter.test(row.key())) {
-                        return row;
-                    }
-                }
-                Long segment = forward ? remaining.pollFirst() : remaining.pollLast();
-                if (segment == null) {
-                    return null;
-                }
-                current.close();
-                current = scan(SegmentLayout.range(segment, first, last), forward);
-            }
-        }
-
-        @Override
-        public void close() {
-            current.close();
-        }
+    private static byte @Nullable [] bytes(@Nullable Bytes key) {
+        return key == null ? null : key.get();
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.kafka.store;
 
 import dev.millrace.streams.kafka.plan.KafkaInternals;
+import dev.millrace.streams.state.Segments;
 import dev.millrace.streams.state.Tables;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,9 +103,9 @@ public final class StoreReplacement {
     private static SegmentedBytesStore segmented(
             StateStore outer, boolean timestamped, Tables tables, IntConsumer continueSequence) {
         var store = (StateStore) KafkaInternals.field(outer, "wrapped");
-        var layout = new SegmentLayout(
-                (SegmentedBytesStore.KeySchema) KafkaInternals.field(store, "keySchema"), timestamped);
-        return new SegmentedTableStore(store.name(), tables, layout, segments(store, "segments"), continueSequence);
+        var schema = (SegmentedBytesStore.KeySchema) KafkaInternals.field(store, "keySchema");
+        return new SegmentedTableStore(
+                store.name(), tables, schema, timestamped, segments(store, "segments"), continueSequence);
     }
 
     private static Segments segments(StateStore store, String field) {

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.SegmentLayout;
+import dev.millrace.streams.state.Segments;
 import dev.millrace.streams.state.Tables;
 import java.nio.ByteBuffer;
 import java.time.Instant;
