@@ -95,6 +95,13 @@ public interface KStream<K, V> {
 
     KStream<K, V> merge(KStream<K, V> other, @Nullable Named named);
 
+    /** Splits the stream into branches. Each record goes to at most one of them. */
+    default BranchedKStream<K, V> split() {
+        return split(null);
+    }
+
+    BranchedKStream<K, V> split(@Nullable Named named);
+
     /** Runs an action for each record and returns the same stream. */
     default KStream<K, V> peek(ForeachAction<? super K, ? super V> action) {
         return peek(action, null);

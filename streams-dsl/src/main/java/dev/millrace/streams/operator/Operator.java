@@ -81,6 +81,15 @@ public abstract class Operator {
         }
     }
 
+    protected final int childCount() {
+        return children.length;
+    }
+
+    /** Forwards to one child. Children are numbered in the order of the program. */
+    protected final void forwardTo(int child, @Nullable Object key, @Nullable Object value, long timestampMs) {
+        children[child].receive(key, value, timestampMs);
+    }
+
     protected final void forwardChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
         for (Operator child : children) {
             child.receiveChange(key, value, before, timestampMs);

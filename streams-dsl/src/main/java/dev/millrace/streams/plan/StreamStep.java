@@ -5,6 +5,7 @@ import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
+import java.util.List;
 
 /** An operation on a single stream. */
 public sealed interface StreamStep extends Step {
@@ -26,6 +27,9 @@ public sealed interface StreamStep extends Step {
 
     /** Drops records with a null key before a repartition topic, since they belong to no partition. */
     record DropNullKeys(String topic) implements StreamStep {}
+
+    /** Forwards each record to the first child whose predicate accepts it. The list grows with each branch that the program adds. */
+    record Split(List<Predicate<Object, Object>> predicates) implements StreamStep {}
 
     record Peek(ForeachAction<Object, Object> action) implements StreamStep {}
 

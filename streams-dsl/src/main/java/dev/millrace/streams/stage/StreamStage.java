@@ -1,6 +1,7 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.Joined;
@@ -105,6 +106,11 @@ class StreamStage<K, V> implements KStream<K, V> {
         String name = graph.nameOr(named, "KSTREAM-MERGE-");
         PlanNode merged = graph.add(name, new StreamStep.PassThrough(), node, that.node);
         return new StreamStage<>(graph, merged, null, null, keyChanged || that.keyChanged);
+    }
+
+    @Override
+    public BranchedKStream<K, V> split(@Nullable Named named) {
+        return new SplitStage<>(this, named);
     }
 
     @Override

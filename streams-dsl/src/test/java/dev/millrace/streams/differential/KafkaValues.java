@@ -1,11 +1,15 @@
 package dev.millrace.streams.differential;
 
+import dev.millrace.streams.kstream.Branched;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.Joined;
+import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
@@ -29,6 +33,10 @@ final class KafkaValues {
                     ? org.apache.kafka.streams.kstream.Materialized.with(null, null)
                     : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
             return named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde()));
+        } else if (value instanceof Branched<?, ?> options) {
+            return branched(options);
+        } else if (value instanceof Named named) {
+            return org.apache.kafka.streams.kstream.Named.as(named.name());
         } else if (value instanceof Grouped<?, ?> options) {
             return org.apache.kafka.streams.kstream.Grouped.with(
                     options.name(), options.keySerde(), options.valueSerde());
@@ -46,6 +54,23 @@ final class KafkaValues {
                     new Window(windowed.window().start(), windowed.window().end()));
         }
         return value;
+    }
+
+    /** Returns a stream of either library as one of this library. */
+    @SuppressWarnings("unchecked")
+    static <K, V> KStream<K, V> stream(Object stream) {
+        return (KStream<K, V>)
+                (stream instanceof KStream
+                        ? stream
+                        : Bridge.of(stream, org.apache.kafka.streams.kstream.KStream.class, KStream.class));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <K, V> Object branched(Branched<K, V> options) {
+        return org.apache.kafka.streams.kstream.Branched.<K, V>withFunction(
+                branch -> (org.apache.kafka.streams.kstream.KStream<K, V>)
+                        ((Bridge) Proxy.getInvocationHandler(options.chain().apply(stream(branch)))).target(),
+                options.name());
     }
 
     @SuppressWarnings("unchecked")

@@ -22,6 +22,8 @@ public final class StreamOperators {
             return new FlatMapOperator(setup, map.mapper());
         } else if (step instanceof StreamStep.FlatMapValues map) {
             return new FlatMapValuesOperator(setup, map.mapper());
+        } else if (step instanceof StreamStep.Split split) {
+            return new SplitOperator(setup, split.predicates());
         } else if (step instanceof StreamStep.Peek peek) {
             return new PeekOperator(setup, peek.action());
         } else if (step instanceof StreamStep.Foreach foreach) {
