@@ -39,6 +39,8 @@ class ArchitectureTest {
             ROOT + ".evolution",
             ROOT + ".stage",
             ROOT + ".plan",
+            ROOT + ".record.stored",
+            ROOT + ".record",
             ROOT + ".serde",
             ROOT + ".kstream",
             ROOT + ".errors",

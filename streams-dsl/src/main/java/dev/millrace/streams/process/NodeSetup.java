@@ -205,8 +205,15 @@ final class NodeSetup implements OperatorSetup {
     private SerdeUse.Pair serdes(
             String place, String option, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         Defaults defaults = blueprint.defaults();
-        return SerdeUse.Pair.of(
-                name(), place, option, defaults.keySerde(keySerde, name()), defaults.valueSerde(valueSerde, name()));
+        if (option.equals("Consumed") || option.equals("Produced")) {
+            return SerdeUse.Pair.of(
+                    name(),
+                    place,
+                    option,
+                    defaults.required(keySerde, true, name()),
+                    defaults.required(valueSerde, false, name()));
+        }
+        return SerdeUse.Pair.of(name(), place, option, defaults.keySerde(keySerde), defaults.valueSerde(valueSerde));
     }
 
     private boolean isInternal(String topic) {

@@ -56,12 +56,16 @@ final class FixedTypes {
         return type == Long.class || type == String.class || FIXED.get(type);
     }
 
+    static boolean isScalar(Class<?> type) {
+        return type.isPrimitive() || PLAIN.contains(type) || Enum.class.isAssignableFrom(type);
+    }
+
     /**
      * Returns whether a type can't change. A record can't if all its components can't; one that contains itself adds
      * nothing new.
      */
     private static boolean isFixed(Class<?> type, Set<Class<?>> seen) {
-        if (type.isPrimitive() || PLAIN.contains(type) || Enum.class.isAssignableFrom(type)) {
+        if (isScalar(type)) {
             return true;
         }
         return type.isRecord()

@@ -1,5 +1,6 @@
 package dev.millrace.streams.state;
 
+import dev.millrace.streams.record.stored.InferredSerde;
 import java.util.Arrays;
 import java.util.Set;
 import org.apache.kafka.common.serialization.Serde;
@@ -19,16 +20,18 @@ final class KeyIdentity {
             Serdes.UUIDSerde.class);
 
     private final boolean plain;
+    private final boolean inferred;
     private final ChangelogFormat format;
 
     KeyIdentity(Serde<?> keySerde, ChangelogFormat format) {
         this.plain = EQUAL_WHEN_BYTES_ARE.contains(keySerde.getClass());
+        this.inferred = keySerde instanceof InferredSerde;
         this.format = format;
     }
 
     /** Returns the key itself, or its {@link Bytes}. */
     Object of(Object key) {
-        return plain ? key : new Bytes(format.keyBytes(key));
+        return plain || (inferred && PlainKeys.include(key)) ? key : new Bytes(format.keyBytes(key));
     }
 
     record Bytes(byte[] bytes) {

@@ -1,0 +1,61 @@
+package dev.millrace.streams.record;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A Java type with its type arguments. Unknown arguments are {@link #ANY}. */
+public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
+
+    public static final DeclaredType ANY = of(Object.class);
+
+    public static DeclaredType of(Class<?> raw) {
+        return new DeclaredType(raw, List.of());
+    }
+
+    /** Returns the type of a component of this record, with this type's arguments in place of its variables. */
+    public DeclaredType resolve(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return new DeclaredType(
+                    (Class<?>) generic.getRawType(),
+                    Arrays.stream(generic.getActualTypeArguments())
+                            .map(this::resolve)
+                            .toList());
+        } else if (type instanceof TypeVariable<?> variable) {
+            return argument(List.of(raw.getTypeParameters()).indexOf(variable));
+        } else if (type instanceof WildcardType wildcard) {
+            return resolve(wildcard.getUpperBounds()[0]);
+        }
+        return of(type instanceof GenericArrayType ? Object[].class : (Class<?>) type);
+    }
+
+    public DeclaredType argument(int index) {
+        return index >= 0 && index < arguments.size() ? arguments.get(index) : ANY;
+    }
+
+    /** Returns the class of the values: for a primitive, its wrapper. */
+    public Class<?> boxed() {
+        return raw.isPrimitive() ? MethodType.methodType(raw).wrap().returnType() : raw;
+    }
+
+    /** Returns the type inside an {@link Optional}, else this type. */
+    public DeclaredType withoutOptional() {
+        return raw == Optional.class ? argument(0) : this;
+    }
+
+    @Override
+    public String toString() {
+        return arguments.isEmpty()
+                ? raw.getSimpleName()
+                : arguments.stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", raw.getSimpleName() + "<", ">"));
+    }
+}

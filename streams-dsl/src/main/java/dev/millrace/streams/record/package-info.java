@@ -1,0 +1,5 @@
+/** Owns the parts that all forms of Java records share: their components, types and binary primitives. */
+@Deterministic
+package dev.millrace.streams.record;
+
+import dev.millrace.streams.purity.Deterministic;

@@ -1,0 +1,5 @@
+/** Owns the self-describing form of keys and values in stores and repartition topics. */
+@Deterministic
+package dev.millrace.streams.record.stored;
+
+import dev.millrace.streams.purity.Deterministic;
