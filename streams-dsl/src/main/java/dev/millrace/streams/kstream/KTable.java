@@ -7,32 +7,150 @@ public interface KTable<K, V> {
 
     /** Keeps the rows that match the predicate. A row that stops matching becomes a deletion. */
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
-        return filter(predicate, null);
+        return filter(predicate, null, null);
     }
 
-    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named);
+    default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filter(predicate, named, null);
+    }
+
+    default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V> materialized) {
+        return filter(predicate, null, materialized);
+    }
+
+    KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V> materialized);
 
     /** Drops the rows that match the predicate. A row that starts matching becomes a deletion. */
     default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
-        return filterNot(predicate, null);
+        return filterNot(predicate, null, null);
     }
 
-    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named);
+    default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filterNot(predicate, named, null);
+    }
+
+    default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V> materialized) {
+        return filterNot(predicate, null, materialized);
+    }
+
+    KTable<K, V> filterNot(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V> materialized);
 
     /** Replaces the value of each row. Deletions pass without a call of the mapper. */
     default <VR> KTable<K, VR> mapValues(ValueMapper<? super V, ? extends VR> mapper) {
-        return mapValues((key, value) -> mapper.apply(value), null);
+        return mapValues((key, value) -> mapper.apply(value), null, null);
     }
 
     default <VR> KTable<K, VR> mapValues(ValueMapper<? super V, ? extends VR> mapper, @Nullable Named named) {
         return mapValues((key, value) -> mapper.apply(value), named);
     }
 
-    default <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper) {
-        return mapValues(mapper, null);
+    default <VR> KTable<K, VR> mapValues(
+            ValueMapper<? super V, ? extends VR> mapper, Materialized<K, VR> materialized) {
+        return mapValues(mapper, null, materialized);
     }
 
-    <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named);
+    default <VR> KTable<K, VR> mapValues(
+            ValueMapper<? super V, ? extends VR> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized) {
+        return mapValues((key, value) -> mapper.apply(value), named, materialized);
+    }
+
+    default <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper) {
+        return mapValues(mapper, null, null);
+    }
+
+    default <VR> KTable<K, VR> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
+        return mapValues(mapper, named, null);
+    }
+
+    default <VR> KTable<K, VR> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, Materialized<K, VR> materialized) {
+        return mapValues(mapper, null, materialized);
+    }
+
+    <VR> KTable<K, VR> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized);
+
+    /** Joins the rows that have the same key in both tables. A change on either side updates the result. The result has a store only with {@link Materialized}. */
+    default <VO, VR> KTable<K, VR> join(KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return join(other, joiner, (Named) null, null);
+    }
+
+    default <VO, VR> KTable<K, VR> join(
+            KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
+        return join(other, joiner, named, null);
+    }
+
+    default <VO, VR> KTable<K, VR> join(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return join(other, joiner, (Named) null, materialized);
+    }
+
+    <VO, VR> KTable<K, VR> join(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized);
+
+    /** Joins by key, and has a result for each row of this table. The joiner receives null for a missing partner. */
+    default <VO, VR> KTable<K, VR> leftJoin(
+            KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return leftJoin(other, joiner, (Named) null, null);
+    }
+
+    default <VO, VR> KTable<K, VR> leftJoin(
+            KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
+        return leftJoin(other, joiner, named, null);
+    }
+
+    default <VO, VR> KTable<K, VR> leftJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return leftJoin(other, joiner, (Named) null, materialized);
+    }
+
+    <VO, VR> KTable<K, VR> leftJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized);
+
+    /** Joins by key, and has a result for each row of either table. The joiner receives null for a missing partner. */
+    default <VO, VR> KTable<K, VR> outerJoin(
+            KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return outerJoin(other, joiner, (Named) null, null);
+    }
+
+    default <VO, VR> KTable<K, VR> outerJoin(
+            KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, Named named) {
+        return outerJoin(other, joiner, named, null);
+    }
+
+    default <VO, VR> KTable<K, VR> outerJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return outerJoin(other, joiner, (Named) null, materialized);
+    }
+
+    <VO, VR> KTable<K, VR> outerJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized);
 
     /** Returns the changes of this table as a stream, with deletions as null values. */
     default KStream<K, V> toStream() {

@@ -90,7 +90,7 @@ public abstract class Operator {
         children[child].receive(key, value, timestampMs);
     }
 
-    protected final void forwardChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+    protected void forwardChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
         for (Operator child : children) {
             child.receiveChange(key, value, before, timestampMs);
         }

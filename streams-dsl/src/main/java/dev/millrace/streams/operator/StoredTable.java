@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator;
 
+import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.TaskStore;
@@ -46,5 +47,25 @@ public abstract class StoredTable extends TableOperator {
             Object value = entry == null ? null : store.value(entry);
             return entry == null || value == null ? null : new TableLookup.Found(value, entry.timestampMs());
         };
+    }
+
+    @Override
+    protected void keepOldValues() {
+        store.keepValuesBeforeChange();
+    }
+
+    @Override
+    protected PendingChanges.@Nullable Pending cachedChange(Object key) {
+        StateEntry entry = store.hasUnsent() ? entryOf(key) : null;
+        return entry == null || !store.isUnsent(entry)
+                ? null
+                : new PendingChanges.Pending(store.sentValue(entry), entry.timestampMs(), true);
+    }
+
+    @Override
+    protected Object identityOf(Object key) {
+        return store.spec().windows() != null && key instanceof Windowed<?> windowed
+                ? new Windowed<>(store.identityOf(windowed.key()), windowed.window())
+                : store.identityOf(key);
     }
 }

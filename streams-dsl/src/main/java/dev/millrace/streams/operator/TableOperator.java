@@ -1,7 +1,15 @@
 package dev.millrace.streams.operator;
 
+import org.jspecify.annotations.Nullable;
+
 /** An operator whose result is a table. Later operators state their needs while the task is built. */
 public abstract class TableOperator extends Operator {
+
+    /** The change that is being forwarded; the key is null between changes. */
+    private @Nullable Object sendingKey;
+
+    private @Nullable Object sendingBefore;
+    private long sendingMs;
 
     protected TableOperator(OperatorSetup setup) {
         super(setup);
@@ -15,6 +23,49 @@ public abstract class TableOperator extends Operator {
     public abstract boolean sendOldValues(boolean required);
 
     public abstract TableLookup lookup();
+
+    /** Returns the changes that a lookup shows before they arrive. A table that computes its lookups from other tables overrides this method. */
+    public PendingChanges pendingChanges() {
+        keepOldValues();
+        return new PendingChanges() {
+            @Override
+            public @Nullable Pending find(Object key) {
+                Object sending = sendingKey;
+                return sending != null && (sending == key || identityOf(sending).equals(identityOf(key)))
+                        ? new Pending(sendingBefore, sendingMs, false)
+                        : cachedChange(key);
+            }
+
+            @Override
+            public Object identityOf(Object key) {
+                return TableOperator.this.identityOf(key);
+            }
+        };
+    }
+
+    /** Has each change carry the old value, without an effect on which changes are sent. */
+    protected void keepOldValues() {
+        sendOldValues(true);
+    }
+
+    /** Returns the row as it was last sent if a cache holds a change of it, else null. */
+    protected PendingChanges.@Nullable Pending cachedChange(Object key) {
+        return null;
+    }
+
+    /** Implements {@link PendingChanges#identityOf}. */
+    protected Object identityOf(Object key) {
+        return key;
+    }
+
+    @Override
+    protected final void forwardChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        sendingKey = key;
+        sendingBefore = before;
+        sendingMs = timestampMs;
+        super.forwardChange(key, value, before, timestampMs);
+        sendingKey = null;
+    }
 
     /** Rejects the record of a stream. Operators that make a table from a stream override this method. */
     @Override

@@ -1,6 +1,9 @@
 package dev.millrace.streams.plan;
 
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +16,16 @@ public record PlanNode(int index, String name, Step step, List<PlanNode> parents
     /** Returns the parents, and the tables that the operator reads by key. */
     public List<PlanNode> inputs() {
         return Stream.concat(parents.stream(), step.lookups().stream()).toList();
+    }
+
+    /** Returns this node and its direct and indirect inputs, back to the topics that they read. */
+    public Set<PlanNode> lineage() {
+        var found = new LinkedHashSet<>(List.of(this));
+        var open = new ArrayDeque<>(found);
+        while (!open.isEmpty()) {
+            open.remove().inputs().stream().filter(found::add).forEach(open::add);
+        }
+        return found;
     }
 
     @Override

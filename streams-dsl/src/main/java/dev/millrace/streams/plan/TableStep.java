@@ -1,6 +1,7 @@
 package dev.millrace.streams.plan;
 
 import dev.millrace.streams.kstream.Predicate;
+import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import java.util.List;
 
@@ -23,6 +24,31 @@ public sealed interface TableStep extends Step {
     record Filter(Predicate<Object, Object> predicate, boolean passWhen) implements TableStep {}
 
     record MapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements TableStep {}
+
+    /**
+     * Keeps the rows of its parent.
+     *
+     * @param informsParent whether the parent learns that old values are needed downstream. A filter then sends no needless deletions
+     */
+    record Materialize(StoreSpec store, boolean informsParent) implements TableStep {
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(store);
+        }
+    }
+
+    /**
+     * Joins its two parents by key.
+     *
+     * @param sharedOrigin whether one record can change both
+     */
+    record Join(ValueJoinerWithKey<Object, Object, Object, Object> joiner, JoinType type, boolean sharedOrigin)
+            implements TableStep {
+        @Override
+        public boolean isJoin() {
+            return true;
+        }
+    }
 
     /** Aggregates a stream by key. */
     record Aggregate(Folding folding, StoreSpec store) implements TableStep {

@@ -6,6 +6,7 @@ import dev.millrace.streams.kstream.Initializer;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.Reducer;
+import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.plan.Folding;
@@ -33,6 +34,11 @@ final class Erased {
 
     static ValueJoinerWithKey<Object, Object, Object, Object> joiner(ValueJoinerWithKey<?, ?, ?, ?> joiner) {
         return (ValueJoinerWithKey<Object, Object, Object, Object>) joiner;
+    }
+
+    static ValueJoinerWithKey<Object, Object, Object, Object> joiner(ValueJoiner<?, ?, ?> joiner) {
+        var erased = (ValueJoiner<Object, Object, Object>) joiner;
+        return (key, left, right) -> erased.apply(left, right);
     }
 
     static ForeachAction<Object, Object> action(ForeachAction<?, ?> action) {

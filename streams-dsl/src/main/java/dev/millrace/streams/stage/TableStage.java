@@ -6,7 +6,9 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Predicate;
+import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
+import dev.millrace.streams.plan.JoinType;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
@@ -45,20 +47,55 @@ record TableStage<K, V>(
     }
 
     @Override
-    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filtered(predicate, true, named);
+    public KTable<K, V> filter(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V> materialized) {
+        return filtered(predicate, true, named, materialized);
     }
 
     @Override
-    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filtered(predicate, false, named);
+    public KTable<K, V> filterNot(
+            Predicate<? super K, ? super V> predicate,
+            @Nullable Named named,
+            @Nullable Materialized<K, V> materialized) {
+        return filtered(predicate, false, named, materialized);
     }
 
     @Override
     public <VR> KTable<K, VR> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized) {
         var step = new TableStep.MapValues(Erased.valueMapper(mapper));
-        return new TableStage<>(graph, add("KTABLE-MAPVALUES-", named, step), keySerde, null, null);
+        return derived("KTABLE-MAPVALUES-", named, step, null, materialized);
+    }
+
+    @Override
+    public <VO, VR> KTable<K, VR> join(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized) {
+        return TableJoin.add(this, of(other, graph), joiner, JoinType.INNER, named, materialized);
+    }
+
+    @Override
+    public <VO, VR> KTable<K, VR> leftJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized) {
+        return TableJoin.add(this, of(other, graph), joiner, JoinType.LEFT, named, materialized);
+    }
+
+    @Override
+    public <VO, VR> KTable<K, VR> outerJoin(
+            KTable<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable Named named,
+            @Nullable Materialized<K, VR> materialized) {
+        return TableJoin.add(this, of(other, graph), joiner, JoinType.OUTER, named, materialized);
     }
 
     @Override
@@ -67,9 +104,37 @@ record TableStage<K, V>(
         return new StreamStage<>(graph, added, keySerde, valueSerde, false);
     }
 
-    private KTable<K, V> filtered(Predicate<? super K, ? super V> predicate, boolean passWhen, @Nullable Named named) {
+    private KTable<K, V> filtered(
+            Predicate<? super K, ? super V> predicate,
+            boolean passWhen,
+            @Nullable Named named,
+            @Nullable Materialized<K, V> materialized) {
         var step = new TableStep.Filter(Erased.predicate(predicate), passWhen);
-        return new TableStage<>(graph, add("KTABLE-FILTER-", named, step), keySerde, valueSerde, null);
+        return derived("KTABLE-FILTER-", named, step, valueSerde, materialized);
+    }
+
+    /** Adds a table that is computed row by row. As in Kafka Streams, it has a store only if the options name one. */
+    private <VR> KTable<K, VR> derived(
+            String prefix,
+            @Nullable Named named,
+            Step step,
+            @Nullable Serde<VR> values,
+            @Nullable Materialized<K, VR> materialized) {
+        if (materialized == null) {
+            return new TableStage<>(graph, add(prefix, named, step), keySerde, values, null);
+        }
+        String storeName = graph.storeNameOf(materialized, prefix);
+        Materialized<K, VR> kept = Options.withSerdes(materialized, keySerde, values);
+        var table = new TableStage<>(graph, add(prefix, named, step), kept.keySerde(), kept.valueSerde(), null);
+        return kept.storeName() == null ? table : table.materialize(storeName, kept, step instanceof TableStep.Filter);
+    }
+
+    /** Adds a store of this table's rows. */
+    TableStage<K, V> materialize(String storeName, Materialized<K, V> materialized, boolean informsParent) {
+        Materialized<K, V> kept = Options.withSerdes(materialized, keySerde, valueSerde);
+        var step = new TableStep.Materialize(StoreSpec.of(storeName, kept, null), informsParent);
+        PlanNode added = graph.add(storeName + "-materialize", step, node);
+        return new TableStage<>(graph, added, kept.keySerde(), kept.valueSerde(), kept.storeName());
     }
 
     private PlanNode add(String prefix, @Nullable Named named, Step step) {

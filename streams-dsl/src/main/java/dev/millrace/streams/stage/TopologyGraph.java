@@ -55,7 +55,7 @@ public final class TopologyGraph {
 
     /** Starts a table from an external topic. */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
-        String storeName = materialized.storeName() != null ? materialized.storeName() : nextStoreName(topic + "-");
+        String storeName = storeNameOf(materialized, topic + "-");
         String sourceName = consumed.name() != null ? consumed.name() + "-source" : nextName(SOURCE_PREFIX);
         String name = consumed.name() != null ? consumed.name() : nextName("KTABLE-SOURCE-");
         var read = new Consumed<>(
@@ -116,6 +116,21 @@ public final class TopologyGraph {
 
     String nameOr(@Nullable Named named, String prefix) {
         return named != null ? named.name() : nextName(prefix);
+    }
+
+    /** Returns the given name, and uses up a number in any case. */
+    String numberedNameOr(@Nullable Named named, String prefix) {
+        String numbered = nextName(prefix);
+        return named != null ? named.name() : numbered;
+    }
+
+    /** Uses up the numbers of operators that only Kafka Streams has. */
+    void skipNames(int count) {
+        nextNumber += count;
+    }
+
+    String storeNameOf(Materialized<?, ?> materialized, String prefix) {
+        return materialized.storeName() != null ? materialized.storeName() : nextStoreName(prefix);
     }
 
     String nextStoreName(String prefix) {

@@ -54,7 +54,7 @@ final class EntryCache implements TableOwner {
             return entries.find(key, windowStartMs);
         }
         StateEntry entry = findOrAdd(key, windowStartMs);
-        return entry.value == null ? null : entry;
+        return entry.value == null && !entry.dirty ? null : entry;
     }
 
     StateEntry findOrAdd(Object key, long windowStartMs) {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskStore implements RestorableStore {
 
     private final StoreSpec spec;
+    private final KeyIdentity identities;
     private final EntryCache cache;
     private final ChangelogFormat format;
     private final ChangelogWriter changelog;
@@ -52,13 +53,9 @@ public final class TaskStore implements RestorableStore {
             Tables tables) {
         this.spec = spec;
         this.format = new ChangelogFormat(serdes, topic, spec.windows() != null);
+        this.identities = new KeyIdentity(serdes.key().serde(), format);
         this.cache = new EntryCache(
-                spec.name(),
-                new KeyIdentity(serdes.key().serde(), format),
-                format,
-                spec.windows() != null,
-                tables,
-                spec.logged() ? topic : null);
+                spec.name(), identities, format, spec.windows() != null, tables, spec.logged() ? topic : null);
         this.changelog = changelog;
         this.dirtyMax = spec.cached() ? dirtyMax : 0;
     }
@@ -133,6 +130,27 @@ public final class TaskStore implements RestorableStore {
     /** Returns the entry's value, or null. Changing it has no effect here. */
     public @Nullable Object value(StateEntry entry) {
         return entry.value instanceof byte[] bytes ? format.readValue(bytes) : entry.value;
+    }
+
+    /** Returns whether any change waits to be sent. */
+    public boolean hasUnsent() {
+        return !dirty.isEmpty();
+    }
+
+    /** Returns whether the entry has a change that waits to be sent. */
+    public boolean isUnsent(StateEntry entry) {
+        return entry.dirty;
+    }
+
+    /** Returns the entry's value as it was last sent, or null. It requires {@link #keepValuesBeforeChange}. */
+    public @Nullable Object sentValue(StateEntry entry) {
+        return entry.sent == null ? null : format.readValue(entry.sent);
+    }
+
+    /** Returns an object that is equal for two keys of the same entry. */
+    public Object identityOf(Object key) {
+        Object identity = identities.of(key);
+        return identity instanceof KeyIdentity.Bytes made ? made.copy() : identity;
     }
 
     /** Sets the entry's value. Null deletes it. */

@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 record Operation(String name, boolean isTable, Function<RandomTopology, Object> build) {
 
     static final List<Operation> ALL = Stream.of(
-                    StreamOperations.all(), TableOperations.all(), WindowOperations.all(), JoinOperations.all())
+                    StreamOperations.all(),
+                    TableOperations.all(),
+                    WindowOperations.all(),
+                    JoinOperations.all(),
+                    TableJoinOperations.all())
             .flatMap(List::stream)
             .toList();
 

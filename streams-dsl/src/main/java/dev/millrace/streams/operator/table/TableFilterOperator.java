@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.PendingChanges;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.TableStep;
@@ -45,6 +46,11 @@ final class TableFilterOperator extends TableOperator {
             TableLookup.Found row = rows.find(key);
             return row != null && passes(key, row.value()) ? row : null;
         };
+    }
+
+    @Override
+    public PendingChanges pendingChanges() {
+        return parent.pendingChanges().mapValues((key, value) -> passes(key, value) ? value : null);
     }
 
     private boolean passes(Object key, @Nullable Object value) {

@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.PendingChanges;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ final class TableMapValuesOperator extends TableOperator {
             Object value = row == null ? null : mapped(key, row.value());
             return row == null || value == null ? null : new TableLookup.Found(value, row.timestampMs());
         };
+    }
+
+    @Override
+    public PendingChanges pendingChanges() {
+        return parent.pendingChanges().mapValues(mapper::apply);
     }
 
     private @Nullable Object mapped(Object key, @Nullable Object value) {

@@ -16,6 +16,10 @@ public final class TableOperators {
             return new TableFilterOperator(setup, filter);
         } else if (step instanceof TableStep.MapValues map) {
             return new TableMapValuesOperator(setup, map.mapper());
+        } else if (step instanceof TableStep.Materialize materialize) {
+            return new MaterializeOperator(setup, materialize);
+        } else if (step instanceof TableStep.Join join) {
+            return new TableJoinOperator(setup, join);
         } else if (step instanceof TableStep.Aggregate aggregate) {
             return new AggregateOperator(setup, aggregate);
         }

@@ -1,0 +1,32 @@
+package dev.millrace.streams.operator.table;
+
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.StoredTable;
+import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.state.StateEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the rows of a table that is computed from other tables. */
+final class MaterializeOperator extends StoredTable {
+
+    private final @Nullable TableOperator informedParent;
+
+    MaterializeOperator(OperatorSetup setup, TableStep.Materialize step) {
+        super(setup, step.store());
+        this.informedParent = step.informsParent() ? setup.parentTable(0) : null;
+    }
+
+    @Override
+    public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        store.update(store.findOrAdd(key, StateEntry.NO_WINDOW), value, timestampMs);
+    }
+
+    @Override
+    public boolean sendOldValues(boolean required) {
+        if (informedParent != null) {
+            informedParent.sendOldValues(true);
+        }
+        return super.sendOldValues(required);
+    }
+}

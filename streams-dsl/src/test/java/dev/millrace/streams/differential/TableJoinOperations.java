@@ -1,0 +1,40 @@
+package dev.millrace.streams.differential;
+
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Named;
+import java.util.List;
+
+/**
+ * The joins and aggregates of tables, for random topologies.
+ *
+ * <p>If both sides of a join derive from one table, Kafka Streams sends wrong old values, and an inner join misses deletions. So such joins are left
+ * or outer joins here, and end in a stream. {@code TableCompositionsTest} covers the others.
+ */
+final class TableJoinOperations {
+
+    private TableJoinOperations() {}
+
+    static List<Operation> all() {
+        return List.of(
+                Operation.table("tables join", in -> in.table().join(in.table(), Functions::combine)),
+                Operation.table("tables leftJoin", in -> in.table().leftJoin(in.table(), Functions::combine)),
+                Operation.table("tables outerJoin", in -> in.table()
+                        .outerJoin(in.table(), Functions::combine, Named.as(in.name()))),
+                Operation.table("tables stored join", in -> in.table()
+                        .join(in.table(), Functions::combine, Materialized.as(in.name()))),
+                Operation.table("tables stored filter", in -> in.table()
+                        .filterNot(Functions::passes, Materialized.as(in.name()))),
+                Operation.table("tables stored mapValues", in -> in.table()
+                        .mapValues(Functions::changed, Materialized.as(in.name()))),
+                Operation.stream("tables outerJoin with itself", in -> {
+                    KTable<String, Integer> table = in.table();
+                    return table.outerJoin(table, Functions::combine).toStream();
+                }),
+                Operation.stream("tables leftJoin with a derived table", in -> {
+                    KTable<String, Integer> table = in.table();
+                    return table.leftJoin(table.filter(Functions::passes), Functions::combine)
+                            .toStream();
+                }));
+    }
+}
