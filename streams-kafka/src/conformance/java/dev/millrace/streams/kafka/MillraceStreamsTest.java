@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
@@ -175,6 +176,11 @@ class MillraceStreamsTest extends ApplicationFixture {
                 .isInstanceOf(StreamsException.class)
                 .hasCauseInstanceOf(ArithmeticException.class)
                 .hasMessageContaining("offset=1");
+        assertThat(streams.metrics().values())
+                .filteredOn(metric -> metric.metricName().name().equals("failed-stream-threads"))
+                .singleElement()
+                .extracting(Metric::metricValue)
+                .isEqualTo(1.0);
     }
 
     @Test

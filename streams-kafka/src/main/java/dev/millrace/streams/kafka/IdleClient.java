@@ -26,7 +26,9 @@ record IdleClient(StreamsConfig config) {
                 StreamsConfig.BOOTSTRAP_SERVERS_CONFIG,
                 "unused:0",
                 StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG,
-                "")));
+                "",
+                "processing.exception.handler.global.enabled", // Its default causes a warning.
+                true)));
     }
 
     /** Returns an empty topology that needs no thread. */

@@ -7,6 +7,7 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.UncaughtExceptionHandler;
 import dev.millrace.streams.kafka.node.Failures;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KafkaStreams.State;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
@@ -21,8 +22,11 @@ final class Lifecycle {
     private final AtomicReference<State> state = new AtomicReference<>(State.CREATED);
     private volatile boolean handlerKnowsEnd;
 
-    Lifecycle(StreamsApplication application) {
-        application.setUncaughtExceptionHandler(this::onFailure);
+    Lifecycle(StreamsApplication application, Sensor failedThreads) {
+        application.setUncaughtExceptionHandler(failure -> {
+            failedThreads.record();
+            return onFailure(failure);
+        });
         application.setStateListener((next, before) -> {
             Throwable failure = application.failure();
             try {

@@ -107,7 +107,7 @@ public final class MillraceStreams extends KafkaStreams {
         super(idle.topology(), idle.config(), idle.clients());
         this.frontEnd = frontEnd;
         this.application = new StreamsApplication(frontEnd, frontEnd.settings);
-        this.lifecycle = new Lifecycle(application);
+        this.lifecycle = new Lifecycle(application, ClientMetrics.failedStreamThreadSensor(frontEnd.streamsMetrics()));
         this.queries = new LocalQueries(application, frontEnd.topology.builder(), frontEnd.queryIsolation);
         this.metadata = new InstanceMetadata(application, frontEnd);
         ClientMetrics.addApplicationIdMetric(frontEnd.streamsMetrics(), frontEnd.settings.applicationId());
