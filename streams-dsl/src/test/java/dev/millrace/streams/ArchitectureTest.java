@@ -30,6 +30,7 @@ class ArchitectureTest {
             ROOT + ".disk",
             ROOT + ".config",
             ROOT + ".process",
+            ROOT + ".operator.rank",
             ROOT + ".operator.join",
             ROOT + ".operator.window",
             ROOT + ".operator.table",

@@ -1,5 +1,6 @@
 package dev.millrace.streams.kstream;
 
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** The latest value of each key. A null value means that the key is deleted. */
@@ -151,6 +152,41 @@ public interface KTable<K, V> {
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             @Nullable Named named,
             @Nullable Materialized<K, VR> materialized);
+
+    /**
+     * Returns the best rows of each group, keyed by group and rank. The ranks follow when values fall, and when rows are deleted or
+     * move to another group. Only changed ranks are sent, and a rank that becomes empty is deleted.
+     *
+     * <pre>{@code
+     * counts.topN(10, (hashtag, count) -> hashtag.window(), Comparator.reverseOrder())
+     * }</pre>
+     *
+     * @param size the number of ranks, up to 100,000
+     * @param groupBy returns the group of a row, or null to leave the row out
+     * @param bestFirst orders the values; of two rows with equal values, the one with the lower key is better
+     */
+    default <G> KTable<Rank<G>, Ranked<K, V>> topN(
+            int size, KeyValueMapper<? super K, ? super V, G> groupBy, Comparator<? super V> bestFirst) {
+        return topN(size, groupBy, bestFirst, Grouped.with(null, null));
+    }
+
+    /**
+     * Returns the best rows of each group.
+     *
+     * @param grouped names the store of the result and the internal topics; its serdes are those of the groups and the rows' values
+     */
+    <G> KTable<Rank<G>, Ranked<K, V>> topN(
+            int size,
+            KeyValueMapper<? super K, ? super V, G> groupBy,
+            Comparator<? super V> bestFirst,
+            Grouped<G, V> grouped);
+
+    /** Returns the best rows of the whole table, keyed by their rank from 1. One task ranks them. */
+    default KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst) {
+        return topN(size, bestFirst, null);
+    }
+
+    KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst, @Nullable Named named);
 
     /** Returns the changes of this table as a stream, with deletions as null values. */
     default KStream<K, V> toStream() {

@@ -3,9 +3,11 @@ package dev.millrace.streams.operator;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreSetup;
 import dev.millrace.streams.state.TaskStore;
+import java.util.List;
 import java.util.function.Function;
 
 /** The surroundings of an operator, while its task is built. */
@@ -21,11 +23,20 @@ public interface OperatorSetup {
     /** Returns the operator of a parent that is a table. */
     TableOperator parentTable(int parent);
 
+    /** Returns the operators of all parents that are tables. */
+    List<TableOperator> parentTables();
+
+    /** Returns the partition that the task reads. */
+    int partition();
+
     /** Opens a store of one value per key and window. The task restores it, and flushes it after the operator. */
     TaskStore openStore(StoreSpec spec);
 
     /** Opens a store of another kind. The task restores it; the operator flushes it. */
     <S extends RestorableStore> S openStore(StoreSpec spec, Function<StoreSetup, S> factory);
+
+    /** Returns the conversion of a store's keys and values, without opening the store. It may belong to another task. */
+    ChangelogFormat format(StoreSpec store);
 
     /** Returns the operator's output for records that it can't use. */
     SideOutput sideOutput(Side side);

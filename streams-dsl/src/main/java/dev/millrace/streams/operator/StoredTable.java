@@ -1,9 +1,14 @@
 package dev.millrace.streams.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.TaskStore;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A table whose rows are the entries of a store. Its changes go downstream when the store sends them. */
@@ -47,6 +52,19 @@ public abstract class StoredTable extends TableOperator {
             Object value = entry == null ? null : store.value(entry);
             return entry == null || value == null ? null : new TableLookup.Found(value, entry.timestampMs());
         };
+    }
+
+    @Override
+    public List<KeyScan> keyScans() {
+        return List.of(new KeyScan() {
+            private byte @Nullable [] position = KeyRange.ALL.from();
+
+            @Override
+            public boolean advance(int keysMax, Consumer<Object> action) {
+                position = store.scan(requireNonNull(position), keysMax, entry -> action.accept(keyOf(entry)));
+                return position != null;
+            }
+        });
     }
 
     @Override

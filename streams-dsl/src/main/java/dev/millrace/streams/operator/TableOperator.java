@@ -1,9 +1,12 @@
 package dev.millrace.streams.operator;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An operator whose result is a table. Later operators state their needs while the task is built. */
 public abstract class TableOperator extends Operator {
+
+    private final List<TableOperator> parents;
 
     /** The change that is being forwarded; the key is null between changes. */
     private @Nullable Object sendingKey;
@@ -13,6 +16,7 @@ public abstract class TableOperator extends Operator {
 
     protected TableOperator(OperatorSetup setup) {
         super(setup);
+        this.parents = setup.parentTables();
     }
 
     /**
@@ -23,6 +27,23 @@ public abstract class TableOperator extends Operator {
     public abstract boolean sendOldValues(boolean required);
 
     public abstract TableLookup lookup();
+
+    /** Returns new scans that together list at least the keys of all rows. A table that has a store of its rows overrides this method. */
+    public List<KeyScan> keyScans() {
+        return parents.stream().flatMap(parent -> parent.keyScans().stream()).toList();
+    }
+
+    /**
+     * Returns a time such that, once the table is flushed, it sends no further change of a row whose window ends at or before it. The time is
+     * negative if there is none. A table that closes windows or holds changes back overrides this method.
+     */
+    public long closeTimeMs() {
+        long earliestMs = parents.isEmpty() ? EventClock.UNKNOWN : Long.MAX_VALUE;
+        for (TableOperator parent : parents) {
+            earliestMs = Math.min(earliestMs, parent.closeTimeMs());
+        }
+        return earliestMs;
+    }
 
     /** Returns the changes that a lookup shows before they arrive. A table that computes its lookups from other tables overrides this method. */
     public PendingChanges pendingChanges() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * different types.
  */
 public sealed interface Step
-        permits Step.Source, Step.Sink, Step.SideStream, StreamStep, TableStep, WindowStep, JoinStep {
+        permits Step.Source, Step.Sink, Step.SideStream, StreamStep, TableStep, WindowStep, JoinStep, RankStep {
 
     /** Reads topics. A null serde or extractor means the application's default. */
     record Source(

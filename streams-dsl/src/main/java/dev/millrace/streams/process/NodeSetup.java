@@ -11,12 +11,14 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.operator.join.JoinOperators;
+import dev.millrace.streams.operator.rank.RankOperators;
 import dev.millrace.streams.operator.stream.StreamOperators;
 import dev.millrace.streams.operator.table.TableOperators;
 import dev.millrace.streams.operator.window.WindowOperators;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RankStep;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.Step;
@@ -24,6 +26,7 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.ChangelogWriter;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreSetup;
@@ -114,6 +117,8 @@ final class NodeSetup implements OperatorSetup {
             return TableOperators.create(table, this);
         } else if (step instanceof WindowStep window) {
             return WindowOperators.create(window, this);
+        } else if (step instanceof RankStep rank) {
+            return RankOperators.create(rank, this);
         }
         return JoinOperators.create((JoinStep) step, this);
     }
@@ -157,6 +162,20 @@ final class NodeSetup implements OperatorSetup {
     }
 
     @Override
+    public List<TableOperator> parentTables() {
+        return node.parents().stream()
+                .map(parent -> setupOf(parent).operator())
+                .filter(TableOperator.class::isInstance)
+                .map(TableOperator.class::cast)
+                .toList();
+    }
+
+    @Override
+    public int partition() {
+        return context.taskId.partition();
+    }
+
+    @Override
     public TaskStore openStore(StoreSpec spec) {
         TaskStore store = openStore(
                 spec,
@@ -174,13 +193,16 @@ final class NodeSetup implements OperatorSetup {
                 ? (key, value, timestampMs) ->
                         context.collector.send(changelog, partition, key, value, timestampMs, null)
                 : ChangelogWriter.NONE;
-        SerdeUse.Pair serdes =
-                serdes("store '" + spec.name() + "'", "Materialized", spec.keySerde(), spec.valueSerde());
-        S store = factory.apply(new StoreSetup(spec, serdes, changelog, writer, tables));
+        S store = factory.apply(new StoreSetup(spec, serdes(spec), changelog, writer, tables));
         if (spec.logged()) {
             changelogs.put(changelog, store);
         }
         return store;
+    }
+
+    @Override
+    public ChangelogFormat format(StoreSpec store) {
+        return new ChangelogFormat(serdes(store), topics.changelog(store), false);
     }
 
     @Override
@@ -200,6 +222,10 @@ final class NodeSetup implements OperatorSetup {
 
     private NodeSetup setupOf(PlanNode other) {
         return requireNonNull(earlier.get(other), () -> other + " does not come before " + node);
+    }
+
+    private SerdeUse.Pair serdes(StoreSpec store) {
+        return serdes("store '" + store.name() + "'", "Materialized", store.keySerde(), store.valueSerde());
     }
 
     private SerdeUse.Pair serdes(

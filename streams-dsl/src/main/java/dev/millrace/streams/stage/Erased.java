@@ -10,6 +10,7 @@ import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.plan.Folding;
+import java.util.Comparator;
 
 /**
  * Casts the typed functions of the API to functions over objects, in one place. A predecessor that returns a wrong type
@@ -39,6 +40,10 @@ final class Erased {
     static ValueJoinerWithKey<Object, Object, Object, Object> joiner(ValueJoiner<?, ?, ?> joiner) {
         var erased = (ValueJoiner<Object, Object, Object>) joiner;
         return (key, left, right) -> erased.apply(left, right);
+    }
+
+    static Comparator<Object> comparator(Comparator<?> comparator) {
+        return (Comparator<Object>) comparator;
     }
 
     static ForeachAction<Object, Object> action(ForeachAction<?, ?> action) {

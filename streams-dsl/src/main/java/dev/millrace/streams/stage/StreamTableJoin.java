@@ -24,13 +24,15 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
 
     static <K, V, VR> StreamTableJoin<K, V, VR> add(
             StreamStage<K, V> stream,
-            TableStage<K, ?> table,
+            TableStage<K, ?> other,
             ValueJoinerWithKey<?, ?, ?, ? extends VR> joiner,
             Joined<K, V> joined,
             boolean left) {
         TopologyGraph graph = stream.graph;
         Serde<K> keys = Options.or(joined.keySerde(), stream.keySerde);
         Serde<V> values = Options.or(joined.valueSerde(), stream.valueSerde);
+        TableStage<K, ?> table =
+                other.partitionedByKey(stream.keyChanged ? Options.or(joined.keySerde(), other.keySerde()) : keys);
         PlanNode input = stream.node;
         if (stream.keyChanged) {
             // The bytes of a key decide its partition, so they have to be the table's.

@@ -17,12 +17,14 @@ final class TableJoin {
     private TableJoin() {}
 
     static <K, VR> TableStage<K, VR> add(
-            TableStage<K, ?> left,
-            TableStage<K, ?> right,
+            TableStage<K, ?> table,
+            TableStage<K, ?> other,
             ValueJoiner<?, ?, ? extends VR> joiner,
             JoinType type,
             @Nullable Named named,
             @Nullable Materialized<K, VR> materialized) {
+        TableStage<K, ?> left = table.partitionedByKey(other.keySerde());
+        TableStage<K, ?> right = other.partitionedByKey(left.keySerde());
         TopologyGraph graph = left.graph();
         String storeName = materialized == null ? null : graph.storeNameOf(materialized, MERGE);
         String name = graph.numberedNameOr(named, MERGE);

@@ -1,11 +1,17 @@
 package dev.millrace.streams.stage;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Predicate;
+import dev.millrace.streams.kstream.Rank;
+import dev.millrace.streams.kstream.Ranked;
 import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.plan.JoinType;
@@ -14,6 +20,7 @@ import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.TableStep;
+import java.util.Comparator;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -99,9 +106,38 @@ record TableStage<K, V>(
     }
 
     @Override
+    public <G> KTable<Rank<G>, Ranked<K, V>> topN(
+            int size,
+            KeyValueMapper<? super K, ? super V, G> groupBy,
+            Comparator<? super V> bestFirst,
+            Grouped<G, V> grouped) {
+        return TopN.add(this, size, requireNonNull(groupBy), bestFirst, grouped);
+    }
+
+    @Override
+    public KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst, @Nullable Named named) {
+        return TopN.add(this, size, null, bestFirst, Grouped.with(named == null ? null : named.name(), null, null));
+    }
+
+    @Override
     public KStream<K, V> toStream(@Nullable Named named) {
         PlanNode added = add("KTABLE-TOSTREAM-", named, new StreamStep.PassThrough());
-        return new StreamStage<>(graph, added, keySerde, valueSerde, false);
+        return new StreamStage<>(graph, added, keySerde, valueSerde, !isPartitionedByKey());
+    }
+
+    /** Returns false for ranks, which are in the partition of their group. */
+    boolean isPartitionedByKey() {
+        return !TopN.hasRanksAsKeys(node);
+    }
+
+    /** Returns this table for a join: itself, or else a copy whose rows are in the partitions of their keys as the serde writes them. */
+    TableStage<K, V> partitionedByKey(@Nullable Serde<K> keys) {
+        if (isPartitionedByKey()) {
+            return this;
+        }
+        String name = graph.nextName("KTABLE-BY-KEY-");
+        PlanNode source = graph.repartition(node, new Repartition(name, keys, valueSerde, null));
+        return stored(graph, source, name, name, Materialized.with(keys, valueSerde));
     }
 
     private KTable<K, V> filtered(

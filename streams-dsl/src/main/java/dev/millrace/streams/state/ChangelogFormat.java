@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Some serdes, such as that of byte arrays, return the array itself. So callers copy the returned bytes before they keep
  * them, and this class copies stored bytes before it deserializes them.
  */
-final class ChangelogFormat {
+public final class ChangelogFormat {
 
     private static final int WINDOW_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -29,7 +29,7 @@ final class ChangelogFormat {
     private final boolean windowed;
 
     @SuppressWarnings("unchecked")
-    ChangelogFormat(SerdeUse.Pair serdes, String topic, boolean windowed) {
+    public ChangelogFormat(SerdeUse.Pair serdes, String topic, boolean windowed) {
         this.serdes = serdes;
         keySerializer = (Serializer<Object>) serdes.key().serde().serializer();
         keyDeserializer = (Deserializer<Object>) serdes.key().serde().deserializer();
@@ -71,7 +71,7 @@ final class ChangelogFormat {
         return windowed ? ByteBuffer.wrap(key).getLong(key.length - WINDOW_BYTES) : StateEntry.NO_WINDOW;
     }
 
-    byte[] keyBytes(Object key) {
+    public byte[] keyBytes(Object key) {
         try {
             return keySerializer.serialize(topic, key);
         } catch (RuntimeException e) {
@@ -79,7 +79,7 @@ final class ChangelogFormat {
         }
     }
 
-    Object readKey(byte[] key) {
+    public Object readKey(byte[] key) {
         try {
             return keyDeserializer.deserialize(topic, key.clone());
         } catch (RuntimeException e) {
@@ -88,7 +88,7 @@ final class ChangelogFormat {
     }
 
     /** Returns null if the serde has no bytes for this value. */
-    byte @Nullable [] valueBytes(Object value) {
+    public byte @Nullable [] valueBytes(Object value) {
         try {
             return valueSerializer.serialize(topic, value);
         } catch (RuntimeException e) {
@@ -96,7 +96,7 @@ final class ChangelogFormat {
         }
     }
 
-    Object readValue(byte[] value) {
+    public Object readValue(byte[] value) {
         try {
             return valueDeserializer.deserialize(topic, value.clone());
         } catch (RuntimeException e) {

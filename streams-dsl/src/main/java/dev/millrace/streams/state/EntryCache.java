@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,15 +68,27 @@ final class EntryCache implements TableOwner {
 
     /** Reads all rows of the table into memory. */
     void loadAll() {
-        if (complete) {
-            return;
+        if (!complete) {
+            scanTable(KeyRange.ALL.from(), Integer.MAX_VALUE, entry -> {});
         }
-        try (Cursor rows = table.scan(
-                windowed ? new KeyRange(prefixed(expiredBeforeMs, new byte[0]), null) : KeyRange.ALL, true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+    }
+
+    /** Implements {@link TaskStore#scan}. */
+    byte @Nullable [] scan(byte[] position, int entriesMax, Consumer<StateEntry> action) {
+        prepareCheckpoint();
+        return scanTable(position, entriesMax, action);
+    }
+
+    private byte @Nullable [] scanTable(byte[] position, int entriesMax, Consumer<StateEntry> action) {
+        byte[] floor = rowKey(KeyRange.ALL.from(), expiredBeforeMs);
+        try (Cursor rows =
+                table.scan(new KeyRange(Arrays.compareUnsigned(position, floor) > 0 ? position : floor, null), true)) {
+            Row row = rows.next();
+            for (int left = entriesMax; row != null && left > 0; left--, row = rows.next()) {
                 byte[] key = windowed ? Arrays.copyOfRange(row.key(), Long.BYTES, row.key().length) : row.key();
-                findOrAdd(format.readKey(key), windowed ? prefix(row.key()) : StateEntry.NO_WINDOW);
+                action.accept(findOrAdd(format.readKey(key), windowed ? prefix(row.key()) : StateEntry.NO_WINDOW));
             }
+            return row == null ? null : row.key();
         }
     }
 

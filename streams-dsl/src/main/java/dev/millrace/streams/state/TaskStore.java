@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +101,11 @@ public final class TaskStore implements RestorableStore {
         return spec;
     }
 
+    /** Returns the number of changed keys that the store combines; 0 or less if it has no cache. */
+    public int dirtyMax() {
+        return dirtyMax;
+    }
+
     /** Returns the number of entries in memory. */
     public int size() {
         return cache.entries.size();
@@ -117,6 +123,16 @@ public final class TaskStore implements RestorableStore {
     public Iterator<StateEntry> entries() {
         cache.loadAll();
         return cache.entries.iterator();
+    }
+
+    /**
+     * Passes the next entries to the action, wherever they are kept. The store must be flushed.
+     *
+     * @param position the result of the last call; empty for the first one
+     * @return the position of the next entry, or null if there is none
+     */
+    public byte @Nullable [] scan(byte[] position, int entriesMax, Consumer<StateEntry> action) {
+        return cache.scan(position, entriesMax, action);
     }
 
     /** Returns the entry's key. Changing it has no effect here. */
@@ -151,6 +167,13 @@ public final class TaskStore implements RestorableStore {
     public Object identityOf(Object key) {
         Object identity = identities.of(key);
         return identity instanceof KeyIdentity.Bytes made ? made.copy() : identity;
+    }
+
+    /** Returns the entry's serialized value, or null. It must not be changed. */
+    public byte @Nullable [] valueBytes(StateEntry entry) {
+        return entry.value == null || entry.value instanceof byte[]
+                ? (byte[]) entry.value
+                : format.valueBytes(entry.value);
     }
 
     /** Sets the entry's value. Null deletes it. */

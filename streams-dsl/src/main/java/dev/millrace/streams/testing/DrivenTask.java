@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DrivenTask {
 
     final TaskId id;
-    final StoredTables tables;
+    StoredTables tables;
 
     private final TopicLog log;
     private final TaskBlueprint blueprint;
@@ -44,6 +44,14 @@ final class DrivenTask {
 
     StreamTask task() {
         return requireNonNull(task, "The driver is closed.");
+    }
+
+    /** Takes over the offsets of a previous topology's task that read the same partitions, and its local state if it had the same id. */
+    void continueFrom(DrivenTask previous) {
+        committed.replaceAll((partition, offset) -> previous.committed.getOrDefault(partition, offset));
+        if (previous.id.equals(id)) {
+            tables = previous.tables;
+        }
     }
 
     /** Builds the task at its committed state. */

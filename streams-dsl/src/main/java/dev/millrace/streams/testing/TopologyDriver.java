@@ -5,6 +5,9 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.evolution.TopicRole;
+import dev.millrace.streams.evolution.TopicRoles;
+import dev.millrace.streams.evolution.TopologyChange;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.plan.Dataflow;
 import dev.millrace.streams.plan.InternalTopics;
@@ -44,14 +47,16 @@ public final class TopologyDriver implements AutoCloseable {
     private static final Map<String, Object> SETTINGS =
             Map.of(Settings.APPLICATION_ID, "test", Settings.BOOTSTRAP_SERVERS, "none:0");
 
-    private final TopologyPlan plan;
-    private final Dataflow dataflow;
+    private final Settings settings;
     private final Map<String, Integer> internalCounts = new HashMap<>();
     private final int partitions;
     private final Counters counters = new Counters();
     private final TopicLog log = new TopicLog();
     private final List<DrivenTask> tasks = new ArrayList<>();
     private final List<Output> uncommitted = new ArrayList<>();
+    private TopologyPlan plan;
+    private Dataflow dataflow;
+    private List<TopicRole> roles = List.of();
     private boolean commitsByItself = true;
     private long nowMs;
     private int rebalances;
@@ -86,12 +91,22 @@ public final class TopologyDriver implements AutoCloseable {
     public TopologyDriver(Topology topology, Map<String, ?> config, int partitions, Instant wallClockStart) {
         var all = new HashMap<String, Object>(SETTINGS);
         all.putAll(config);
-        Settings settings = Settings.parse(all);
-        this.plan = topology.plan();
-        this.dataflow = new Dataflow(plan);
+        this.settings = Settings.parse(all);
         this.nowMs = wallClockStart.toEpochMilli();
-        var topics = new InternalTopics(settings.applicationId(), plan);
         this.partitions = partitions;
+        start(topology);
+    }
+
+    /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
+    private void start(Topology topology) {
+        plan = topology.plan();
+        dataflow = new Dataflow(plan);
+        var named = new InternalTopics(settings.applicationId(), plan);
+        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of())
+                .resolve(topic -> !log.of(topic).isEmpty());
+        InternalTopics topics = named.withNames(roles.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
+        List<DrivenTask> previous = List.copyOf(tasks);
+        tasks.clear();
         var external = new HashMap<String, Integer>();
         plan.externalSourceTopics().forEach(topic -> external.put(topic, partitions));
         PartitionCounts counts = PartitionCounts.resolve(plan, external);
@@ -109,7 +124,9 @@ public final class TopologyDriver implements AutoCloseable {
                     .filter(topic -> id.partition() < counts.of(topic))
                     .map(topic -> new TopicPartition(topics.physical(topic), id.partition()))
                     .toList();
-            tasks.add(new DrivenTask(id, inputs, log, blueprint, this::collect));
+            var task = new DrivenTask(id, inputs, log, blueprint, this::collect);
+            previous.forEach(task::continueFrom);
+            tasks.add(task);
         }
         tasks.forEach(DrivenTask::open);
     }
@@ -179,6 +196,17 @@ public final class TopologyDriver implements AutoCloseable {
         uncommitted.clear();
         close();
         tasks.forEach(DrivenTask::open);
+        run();
+    }
+
+    /**
+     * Drops uncommitted work, and continues with a changed topology: from the committed offsets, and with the stores that an application
+     * would keep. Unlike an application, the driver leaves the other stores behind without asking.
+     */
+    public void restartWith(Topology changed) {
+        uncommitted.clear();
+        close();
+        start(changed);
         run();
     }
 

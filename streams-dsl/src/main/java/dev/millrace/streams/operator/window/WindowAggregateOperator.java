@@ -43,6 +43,11 @@ final class WindowAggregateOperator extends StoredTable {
     }
 
     @Override
+    public long closeTimeMs() {
+        return clock.closeTimeMs();
+    }
+
+    @Override
     public void expire() {
         store.expire(windows, clock.timeMs());
     }
