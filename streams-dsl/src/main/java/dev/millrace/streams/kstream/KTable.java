@@ -188,6 +188,13 @@ public interface KTable<K, V> {
 
     KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst, @Nullable Named named);
 
+    /** Puts each row into a group, to be aggregated. The selector returns the group and the value to aggregate; with null for either, the row is left out. */
+    default <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector) {
+        return groupBy(selector, Grouped.with(null, null));
+    }
+
+    <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector, Grouped<KR, VR> grouped);
+
     /** Returns the changes of this table as a stream, with deletions as null values. */
     default KStream<K, V> toStream() {
         return toStream((Named) null);

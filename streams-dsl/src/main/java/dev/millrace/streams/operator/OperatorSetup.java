@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.serialization.Serde;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.StoreSpec;
@@ -37,6 +39,9 @@ public interface OperatorSetup {
 
     /** Returns the conversion of a store's keys and values, without opening the store. It may belong to another task. */
     ChangelogFormat format(StoreSpec store);
+
+    /** Returns the conversion of the keys and values that an operator encodes itself for a repartition topic. A null serde means the default. */
+    ChangelogFormat format(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde);
 
     /** Returns the operator's output for records that it can't use. */
     SideOutput sideOutput(Side side);

@@ -1,5 +1,7 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
@@ -47,6 +49,17 @@ public sealed interface TableStep extends Step {
         @Override
         public boolean isJoin() {
             return true;
+        }
+    }
+
+    /** Sends each change of its parent to the row's old and new group. */
+    record GroupBy(KeyValueMapper<Object, Object, KeyValue<?, ?>> selector, ChangeTopic topic) implements TableStep {}
+
+    /** Aggregates the changes that a {@link GroupBy} has sent. */
+    record AggregateChanges(ChangeTopic topic, Folding adder, Folding subtractor, StoreSpec store) implements TableStep {
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(store);
         }
     }
 

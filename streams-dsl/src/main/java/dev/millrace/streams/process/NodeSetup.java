@@ -206,6 +206,12 @@ final class NodeSetup implements OperatorSetup {
     }
 
     @Override
+    public ChangelogFormat format(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        String physical = topics.physical(topic);
+        return new ChangelogFormat(serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical, false);
+    }
+
+    @Override
     public SideOutput sideOutput(Side side) {
         return sideOutputs.computeIfAbsent(side, first -> new SideOutput(this, side));
     }

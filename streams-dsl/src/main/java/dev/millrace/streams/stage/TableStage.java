@@ -1,5 +1,7 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.kstream.KGroupedTable;
+import dev.millrace.streams.kstream.KeyValue;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
@@ -117,6 +119,11 @@ record TableStage<K, V>(
     @Override
     public KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst, @Nullable Named named) {
         return TopN.add(this, size, null, bestFirst, Grouped.with(named == null ? null : named.name(), null, null));
+    }
+
+    @Override
+    public <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector, Grouped<KR, VR> grouped) {
+        return new GroupedTableStage<>(this, selector, grouped);
     }
 
     @Override

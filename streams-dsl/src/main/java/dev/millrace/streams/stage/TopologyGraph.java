@@ -1,5 +1,7 @@
 package dev.millrace.streams.stage;
 
+import java.util.ArrayDeque;
+import java.util.HashSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
@@ -158,17 +160,32 @@ public final class TopologyGraph {
             filterName = topic + "-filter";
             sourceName = topic + "-source";
         }
-        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false))
-                != null) {
-            throw new TopologyException("Two groupings or repartitionings are named '" + repartition.prefix()
-                    + "': names must be unique in a topology.");
-        }
+        declare(topic, repartition);
         PlanNode filter = add(filterName, new StreamStep.DropNullKeys(topic), parent);
         add(sinkName, new Step.Sink(topic, repartition.keySerde(), repartition.valueSerde()), filter);
         PlanNode source = add(
                 sourceName, new Step.Source(List.of(topic), repartition.keySerde(), repartition.valueSerde(), null));
         repartitioned.put(source, new Repartitioning(topic, parent, repartition));
         return source;
+    }
+
+    /** Adds a repartition topic for the records that an operator has encoded, and returns the node that reads it. It uses up no numbers. */
+    PlanNode through(PlanNode parent, Step.Sink sink) {
+        String topic = sink.topic();
+        var options = new Repartition(topic, sink.keySerde(), sink.valueSerde(), null);
+        declare(topic, options);
+        add(topic + "-sink", sink, parent);
+        PlanNode source = add(topic + "-source", new Step.Source(List.of(topic), sink.keySerde(), sink.valueSerde(), null));
+        repartitioned.put(source, new Repartitioning(topic, parent, options));
+        return source;
+    }
+
+    private void declare(String topic, Repartition repartition) {
+        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false))
+                != null) {
+            throw new TopologyException("Two groupings or repartitionings are named '" + repartition.prefix()
+                    + "': names must be unique in a topology.");
+        }
     }
 
     /** Repartitions a side of a join. Records without a key reach the join too. Joins of one stream share the topic. */
@@ -187,12 +204,19 @@ public final class TopologyGraph {
 
     /** Lets records without a key pass all repartition topics upstream of a join that has a result for them. */
     void keepNullKeysAbove(PlanNode node) {
-        Repartitioning above = repartitioned.get(node);
-        if (above != null) {
-            keepNullKeys(above);
-            keepNullKeysAbove(above.parent());
+        var seen = new HashSet<PlanNode>();
+        var open = new ArrayDeque<>(List.of(node));
+        while (!open.isEmpty()) {
+            PlanNode next = open.remove();
+            if (seen.add(next)) {
+                open.addAll(next.parents());
+                Repartitioning above = repartitioned.get(next);
+                if (above != null) {
+                    keepNullKeys(above);
+                    open.add(above.parent());
+                }
+            }
         }
-        node.parents().forEach(this::keepNullKeysAbove);
     }
 
     private void keepNullKeys(Repartitioning repartitioning) {

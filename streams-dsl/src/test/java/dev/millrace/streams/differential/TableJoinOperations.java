@@ -1,5 +1,7 @@
 package dev.millrace.streams.differential;
 
+import dev.millrace.streams.kstream.KGroupedTable;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
@@ -27,6 +29,12 @@ final class TableJoinOperations {
                         .filterNot(Functions::passes, Materialized.as(in.name()))),
                 Operation.table("tables stored mapValues", in -> in.table()
                         .mapValues(Functions::changed, Materialized.as(in.name()))),
+                Operation.table("grouped table aggregate", in -> grouped(in).aggregate(() -> null,
+                        (key, value, sum) -> Functions.combine(sum, value),
+                        (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
+                Operation.table("grouped table reduce", in -> grouped(in).reduce(Functions::combine,
+                        (sum, value) -> Functions.combine(value, sum), Materialized.as(in.name()))),
+                Operation.stream("grouped table count", in -> grouped(in).count().toStream().mapValues(count -> count.intValue())),
                 Operation.stream("tables outerJoin with itself", in -> {
                     KTable<String, Integer> table = in.table();
                     return table.outerJoin(table, Functions::combine).toStream();
@@ -36,5 +44,9 @@ final class TableJoinOperations {
                     return table.leftJoin(table.filter(Functions::passes), Functions::combine)
                             .toStream();
                 }));
+    }
+
+    private static KGroupedTable<String, Integer> grouped(RandomTopology in) {
+        return in.table().groupBy((key, value) -> KeyValue.pair(Functions.keyOf(value), Functions.changed(value)));
     }
 }

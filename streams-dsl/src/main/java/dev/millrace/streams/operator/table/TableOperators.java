@@ -20,6 +20,10 @@ public final class TableOperators {
             return new MaterializeOperator(setup, materialize);
         } else if (step instanceof TableStep.Join join) {
             return new TableJoinOperator(setup, join);
+        } else if (step instanceof TableStep.GroupBy groupBy) {
+            return new GroupByOperator(setup, groupBy);
+        } else if (step instanceof TableStep.AggregateChanges aggregate) {
+            return new AggregateChangesOperator(setup, aggregate);
         } else if (step instanceof TableStep.Aggregate aggregate) {
             return new AggregateOperator(setup, aggregate);
         }

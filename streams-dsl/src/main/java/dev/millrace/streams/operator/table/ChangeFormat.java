@@ -1,0 +1,74 @@
+package dev.millrace.streams.operator.table;
+
+import java.util.Arrays;
+import java.nio.ByteBuffer;
+import dev.millrace.streams.plan.ChangeTopic;
+import dev.millrace.streams.state.ChangelogFormat;
+import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.operator.OperatorSetup;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.utils.ByteUtils;
+
+/**
+ * Converts the old and the new value of a row to one value, with the bytes of Kafka Streams. The last byte tells which are present. If both are,
+ * the new one comes first, after its length as a varint.
+ */
+final class ChangeFormat {
+
+    private static final byte OLD = 0;
+    private static final byte NEW = 1;
+    private static final byte BOTH = 2;
+
+    private final ChangelogFormat codec;
+
+    record Change(@Nullable Object value, @Nullable Object before) {}
+
+    ChangeFormat(OperatorSetup setup, ChangeTopic topic) {
+        this.codec = setup.format(topic.name(), null, topic.valueSerde());
+    }
+
+    /** Returns null if neither value is present. */
+    byte @Nullable [] write(@Nullable Object value, @Nullable Object before) {
+        byte[] added = value == null ? null : codec.valueBytes(value);
+        if (added != null && before != null) {
+            added = added.clone(); // The serializer may use its array again.
+        }
+        byte[] removed = before == null ? null : codec.valueBytes(before);
+        if (added == null) {
+            return removed == null ? null : tagged(removed, OLD);
+        }
+        if (removed == null) {
+            return tagged(added, NEW);
+        }
+        var both = new byte[ByteUtils.sizeOfVarint(added.length) + added.length + removed.length + 1];
+        ByteBuffer buffer = ByteBuffer.wrap(both);
+        ByteUtils.writeVarint(added.length, buffer);
+        buffer.put(added).put(removed).put(BOTH);
+        return both;
+    }
+
+    Change read(byte[] bytes) {
+        int end = bytes.length - 1;
+        return switch (bytes[end]) {
+            case OLD -> new Change(null, value(bytes, 0, end));
+            case NEW -> new Change(value(bytes, 0, end), null);
+            case BOTH -> {
+                ByteBuffer buffer = ByteBuffer.wrap(bytes);
+                int length = ByteUtils.readVarint(buffer);
+                int middle = buffer.position() + length;
+                yield new Change(value(bytes, buffer.position(), middle), value(bytes, middle, end));
+            }
+            default -> throw new SerializationException("The change of a row has the unknown format " + bytes[end]);
+        };
+    }
+
+    private Object value(byte[] bytes, int from, int to) {
+        return codec.readValue(Arrays.copyOfRange(bytes, from, to));
+    }
+
+    private static byte[] tagged(byte[] value, byte tag) {
+        byte[] bytes = Arrays.copyOf(value, value.length + 1);
+        bytes[value.length] = tag;
+        return bytes;
+    }
+}
