@@ -31,6 +31,7 @@ class ArchitectureTest {
             ROOT + ".config",
             ROOT + ".process",
             ROOT + ".operator.rank",
+            ROOT + ".operator.foreignkey",
             ROOT + ".operator.join",
             ROOT + ".operator.window",
             ROOT + ".operator.table",

@@ -1,6 +1,7 @@
 package dev.millrace.streams.kstream;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * The rows of a table in groups. When a row changes, the subtractor removes its old value from its old group, and the adder adds the new value to the
  * new group. If the group stays the same, both are one update. A group keeps its aggregate after its last row has left, unless the subtractor returns null.
@@ -31,20 +32,37 @@ public interface KGroupedTable<K, V> {
         return reduce(adder, subtractor, null, materialized);
     }
 
-    KTable<K, V> reduce(Reducer<V> adder, Reducer<V> subtractor, @Nullable Named named, Materialized<K, V> materialized);
+    KTable<K, V> reduce(
+            Reducer<V> adder, Reducer<V> subtractor, @Nullable Named named, Materialized<K, V> materialized);
 
     /** Aggregates the rows of each group into a result of another type. */
-    default <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> adder, Aggregator<? super K, ? super V, A> subtractor) {
+    default <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> adder,
+            Aggregator<? super K, ? super V, A> subtractor) {
         return aggregate(initializer, adder, subtractor, null, Materialized.with(null, null));
     }
 
-    default <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> adder, Aggregator<? super K, ? super V, A> subtractor, Named named) {
+    default <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> adder,
+            Aggregator<? super K, ? super V, A> subtractor,
+            Named named) {
         return aggregate(initializer, adder, subtractor, named, Materialized.with(null, null));
     }
 
-    default <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> adder, Aggregator<? super K, ? super V, A> subtractor, Materialized<K, A> materialized) {
+    default <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> adder,
+            Aggregator<? super K, ? super V, A> subtractor,
+            Materialized<K, A> materialized) {
         return aggregate(initializer, adder, subtractor, null, materialized);
     }
 
-    <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> adder, Aggregator<? super K, ? super V, A> subtractor, @Nullable Named named, Materialized<K, A> materialized);
+    <A> KTable<K, A> aggregate(
+            Initializer<A> initializer,
+            Aggregator<? super K, ? super V, A> adder,
+            Aggregator<? super K, ? super V, A> subtractor,
+            @Nullable Named named,
+            Materialized<K, A> materialized);
 }

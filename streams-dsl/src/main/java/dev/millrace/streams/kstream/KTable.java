@@ -1,6 +1,8 @@
 package dev.millrace.streams.kstream;
 
 import java.util.Comparator;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The latest value of each key. A null value means that the key is deleted. */
@@ -188,12 +190,144 @@ public interface KTable<K, V> {
 
     KTable<Integer, Ranked<K, V>> topN(int size, Comparator<? super V> bestFirst, @Nullable Named named);
 
+    /**
+     * Joins each row with the row of the other table that it refers to. A change on either side updates the result, which has this table's keys. A row whose
+     * foreign key is null has no partner.
+     */
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return join(other, foreignKey, joiner, null, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            TableJoined<K, KO> joined) {
+        return join(other, foreignKey, joiner, joined, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return join(other, foreignKey, joiner, null, materialized);
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized) {
+        return join(other, (key, value) -> foreignKey.apply(value), joiner, joined, materialized);
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return join(other, foreignKey, joiner, null, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            TableJoined<K, KO> joined) {
+        return join(other, foreignKey, joiner, joined, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return join(other, foreignKey, joiner, null, materialized);
+    }
+
+    <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized);
+
+    /** Joins by a foreign key, and has a result for each row of this table. The joiner receives null for a missing partner. */
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return leftJoin(other, foreignKey, joiner, null, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            TableJoined<K, KO> joined) {
+        return leftJoin(other, foreignKey, joiner, joined, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return leftJoin(other, foreignKey, joiner, null, materialized);
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            Function<? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized) {
+        return leftJoin(other, (key, value) -> foreignKey.apply(value), joiner, joined, materialized);
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
+        return leftJoin(other, foreignKey, joiner, null, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            TableJoined<K, KO> joined) {
+        return leftJoin(other, foreignKey, joiner, joined, Materialized.with(null, null));
+    }
+
+    default <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            Materialized<K, VR> materialized) {
+        return leftJoin(other, foreignKey, joiner, null, materialized);
+    }
+
+    <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized);
+
     /** Puts each row into a group, to be aggregated. The selector returns the group and the value to aggregate; with null for either, the row is left out. */
-    default <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector) {
+    default <KR, VR> KGroupedTable<KR, VR> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector) {
         return groupBy(selector, Grouped.with(null, null));
     }
 
-    <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector, Grouped<KR, VR> grouped);
+    <KR, VR> KGroupedTable<KR, VR> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector,
+            Grouped<KR, VR> grouped);
 
     /** Returns the changes of this table as a stream, with deletions as null values. */
     default KStream<K, V> toStream() {

@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.serialization.Serde;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.StoreSpec;
@@ -11,6 +9,8 @@ import dev.millrace.streams.state.StoreSetup;
 import dev.millrace.streams.state.TaskStore;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /** The surroundings of an operator, while its task is built. */
 public interface OperatorSetup {

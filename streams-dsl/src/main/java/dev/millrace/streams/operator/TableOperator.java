@@ -64,6 +64,19 @@ public abstract class TableOperator extends Operator {
         };
     }
 
+    /** Returns a lookup of the rows as they were last sent. Unlike a cached value, each of them is followed by a change when it ends. */
+    public final TableLookup sentRows() {
+        TableLookup rows = lookup();
+        PendingChanges changes = pendingChanges();
+        return key -> {
+            PendingChanges.Pending pending = changes.find(key);
+            if (pending == null) {
+                return rows.find(key);
+            }
+            return pending.before() == null ? null : new TableLookup.Found(pending.before(), pending.timestampMs());
+        };
+    }
+
     /** Has each change carry the old value, without an effect on which changes are sent. */
     protected void keepOldValues() {
         sendOldValues(true);

@@ -1,7 +1,8 @@
 package dev.millrace.streams.plan;
 
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A repartition topic whose records have the old and the new value of a row.
  *

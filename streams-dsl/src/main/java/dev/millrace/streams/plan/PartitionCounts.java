@@ -1,7 +1,6 @@
 package dev.millrace.streams.plan;
 
 import dev.millrace.streams.errors.TopologyException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class PartitionCounts {
                 resolved.counts.put(topic.name(), topic.partitions());
             }
         });
-        while (resolved.fillIn(meetings)) {
+        while (resolved.fillIn(meetings) || resolved.breakLoop()) {
             // Each round settles the repartition topics whose upstream was settled in the round before.
         }
         meetings.forEach(resolved::requireEqual);
@@ -90,6 +90,23 @@ public final class PartitionCounts {
             }
         }
         return changed;
+    }
+
+    /** Settles a topic whose writers wait for its own count, or for that of a topic further down. It follows their other inputs. */
+    private boolean breakLoop() {
+        for (SubTopology sub : plan.subTopologies()) {
+            OptionalInt widest = sub.sourceTopics().stream()
+                    .filter(counts::containsKey)
+                    .mapToInt(this::of)
+                    .max();
+            for (String topic : sub.sinkTopics()) {
+                if (widest.isPresent() && plan.repartitionTopics().containsKey(topic) && !counts.containsKey(topic)) {
+                    counts.put(topic, widest.getAsInt());
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns the count of a topic that meets this one, else that of the largest topic upstream: for a join, on any of its sides. */
@@ -154,13 +171,10 @@ public final class PartitionCounts {
 
     private static Set<String> topicsAbove(PlanNode node) {
         var topics = new LinkedHashSet<String>();
-        var open = new ArrayDeque<>(node.inputs());
-        while (!open.isEmpty()) {
-            PlanNode parent = open.pop();
-            if (parent.step() instanceof Step.Source source) {
+        for (PlanNode above : node.lineage()) {
+            if (above.step() instanceof Step.Source source) {
                 topics.addAll(source.topics());
             }
-            open.addAll(parent.inputs());
         }
         return topics;
     }

@@ -3,6 +3,7 @@ package dev.millrace.streams.plan;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,15 @@ import org.jspecify.annotations.Nullable;
  * different types.
  */
 public sealed interface Step
-        permits Step.Source, Step.Sink, Step.SideStream, StreamStep, TableStep, WindowStep, JoinStep, RankStep {
+        permits Step.Source,
+                Step.Sink,
+                Step.SideStream,
+                StreamStep,
+                TableStep,
+                WindowStep,
+                JoinStep,
+                ForeignKeyStep,
+                RankStep {
 
     /** Reads topics. A null serde or extractor means the application's default. */
     record Source(
@@ -20,11 +29,25 @@ public sealed interface Step
             @Nullable TimestampExtractor timestampExtractor)
             implements Step {}
 
-    /** Writes to a topic. */
+    /**
+     * Writes to a topic.
+     *
+     * @param messages whether the values are messages between operators, which have their own bytes and partitions
+     */
     record Sink(
             String topic,
             @Nullable Serde<?> keySerde,
-            @Nullable Serde<?> valueSerde) implements Step {}
+            @Nullable Serde<?> valueSerde,
+            boolean messages) implements Step {
+
+        public Sink(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+            this(topic, keySerde, valueSerde, false);
+        }
+
+        public static Sink ofMessages(String topic) {
+            return new Sink(topic, Serdes.ByteArray(), Serdes.ByteArray(), true);
+        }
+    }
 
     /** Starts a stream of the records that its parent can't use. */
     record SideStream(Side side) implements Step {}

@@ -56,7 +56,8 @@ public sealed interface TableStep extends Step {
     record GroupBy(KeyValueMapper<Object, Object, KeyValue<?, ?>> selector, ChangeTopic topic) implements TableStep {}
 
     /** Aggregates the changes that a {@link GroupBy} has sent. */
-    record AggregateChanges(ChangeTopic topic, Folding adder, Folding subtractor, StoreSpec store) implements TableStep {
+    record AggregateChanges(ChangeTopic topic, Folding adder, Folding subtractor, StoreSpec store)
+            implements TableStep {
         @Override
         public List<StoreSpec> stores() {
             return List.of(store);

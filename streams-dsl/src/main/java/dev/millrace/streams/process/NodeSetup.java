@@ -10,11 +10,13 @@ import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.operator.foreignkey.ForeignKeyOperators;
 import dev.millrace.streams.operator.join.JoinOperators;
 import dev.millrace.streams.operator.rank.RankOperators;
 import dev.millrace.streams.operator.stream.StreamOperators;
 import dev.millrace.streams.operator.table.TableOperators;
 import dev.millrace.streams.operator.window.WindowOperators;
+import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.PlanNode;
@@ -108,13 +110,15 @@ final class NodeSetup implements OperatorSetup {
         if (step instanceof Step.Source source) {
             return source(source);
         } else if (step instanceof Step.Sink sink) {
-            return sink(sink);
+            return sink.messages() ? new MessageSinkOperator(this, context, topics.physical(sink.topic())) : sink(sink);
         } else if (step instanceof StreamStep.DropNullKeys guard && keepsNullKeys(guard.topic())) {
             return StreamOperators.create(new StreamStep.PassThrough(), this);
         } else if (step instanceof StreamStep stream) {
             return StreamOperators.create(stream, this);
         } else if (step instanceof TableStep table) {
             return TableOperators.create(table, this);
+        } else if (step instanceof ForeignKeyStep foreignKey) {
+            return ForeignKeyOperators.create(foreignKey, this);
         } else if (step instanceof WindowStep window) {
             return WindowOperators.create(window, this);
         } else if (step instanceof RankStep rank) {
@@ -208,7 +212,8 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public ChangelogFormat format(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         String physical = topics.physical(topic);
-        return new ChangelogFormat(serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical, false);
+        return new ChangelogFormat(
+                serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical, false);
     }
 
     @Override

@@ -1,8 +1,6 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.kstream.Aggregator;
-import dev.millrace.streams.plan.ChangeTopic;
-import dev.millrace.streams.plan.Folding;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.Initializer;
 import dev.millrace.streams.kstream.KGroupedTable;
@@ -11,14 +9,17 @@ import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.kstream.Reducer;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
+import dev.millrace.streams.plan.ChangeTopic;
+import dev.millrace.streams.plan.Folding;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
+
 /** Builds the aggregates of a grouped table. With an explicit name, they share one repartition topic. */
 final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
 
@@ -51,8 +52,15 @@ final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
     }
 
     @Override
-    public KTable<K, V> reduce(Reducer<V> adder, Reducer<V> subtractor, @Nullable Named named, Materialized<K, V> materialized) {
-        return add("KTABLE-REDUCE-", named, materialized, grouped.valueSerde(), Erased.reducing(adder), Erased.reducing(subtractor));
+    public KTable<K, V> reduce(
+            Reducer<V> adder, Reducer<V> subtractor, @Nullable Named named, Materialized<K, V> materialized) {
+        return add(
+                "KTABLE-REDUCE-",
+                named,
+                materialized,
+                grouped.valueSerde(),
+                Erased.reducing(adder),
+                Erased.reducing(subtractor));
     }
 
     @Override
@@ -80,8 +88,14 @@ final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
         if (regrouping == null || grouped.name() == null) {
             regrouping = regroup(grouped.name() != null ? grouped.name() : storeName);
         }
-        var step = new TableStep.AggregateChanges(regrouping.topic(), adder, subtractor, StoreSpec.of(storeName, kept, null));
-        return new TableStage<>(graph, graph.add(name, step, regrouping.source()), kept.keySerde(), kept.valueSerde(), kept.storeName());
+        var step = new TableStep.AggregateChanges(
+                regrouping.topic(), adder, subtractor, StoreSpec.of(storeName, kept, null));
+        return new TableStage<>(
+                graph,
+                graph.add(name, step, regrouping.source()),
+                kept.keySerde(),
+                kept.valueSerde(),
+                kept.storeName());
     }
 
     private Regrouping regroup(String prefix) {

@@ -1,19 +1,20 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.kstream.KGroupedTable;
-import dev.millrace.streams.kstream.KeyValue;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.KGroupedTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.Rank;
 import dev.millrace.streams.kstream.Ranked;
+import dev.millrace.streams.kstream.TableJoined;
 import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.plan.JoinType;
@@ -23,6 +24,7 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.TableStep;
 import java.util.Comparator;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +124,29 @@ record TableStage<K, V>(
     }
 
     @Override
-    public <KR, VR> KGroupedTable<KR, VR> groupBy(KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector, Grouped<KR, VR> grouped) {
+    public <VR, KO, VO> KTable<K, VR> join(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized) {
+        return ForeignKeyJoin.of(this, of(other, graph), foreignKey, false).add(joiner, joined, materialized);
+    }
+
+    @Override
+    public <VR, KO, VO> KTable<K, VR> leftJoin(
+            KTable<KO, VO> other,
+            BiFunction<? super K, ? super V, ? extends KO> foreignKey,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            @Nullable TableJoined<K, KO> joined,
+            Materialized<K, VR> materialized) {
+        return ForeignKeyJoin.of(this, of(other, graph), foreignKey, true).add(joiner, joined, materialized);
+    }
+
+    @Override
+    public <KR, VR> KGroupedTable<KR, VR> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector,
+            Grouped<KR, VR> grouped) {
         return new GroupedTableStage<>(this, selector, grouped);
     }
 
@@ -174,7 +198,7 @@ record TableStage<K, V>(
 
     /** Adds a store of this table's rows. */
     TableStage<K, V> materialize(String storeName, Materialized<K, V> materialized, boolean informsParent) {
-        Materialized<K, V> kept = Options.withSerdes(materialized, keySerde, valueSerde);
+        Materialized<K, V> kept = Options.withSerdes(materialized, TableKeys.storedSerde(this), valueSerde);
         var step = new TableStep.Materialize(StoreSpec.of(storeName, kept, null), informsParent);
         PlanNode added = graph.add(storeName + "-materialize", step, node);
         return new TableStage<>(graph, added, kept.keySerde(), kept.valueSerde(), kept.storeName());

@@ -1,7 +1,5 @@
 package dev.millrace.streams.stage;
 
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
@@ -18,7 +16,9 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.plan.TopologyPlan;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -175,7 +175,8 @@ public final class TopologyGraph {
         var options = new Repartition(topic, sink.keySerde(), sink.valueSerde(), null);
         declare(topic, options);
         add(topic + "-sink", sink, parent);
-        PlanNode source = add(topic + "-source", new Step.Source(List.of(topic), sink.keySerde(), sink.valueSerde(), null));
+        PlanNode source =
+                add(topic + "-source", new Step.Source(List.of(topic), sink.keySerde(), sink.valueSerde(), null));
         repartitioned.put(source, new Repartitioning(topic, parent, options));
         return source;
     }

@@ -1,8 +1,8 @@
 package dev.millrace.streams.differential;
 
 import dev.millrace.streams.kstream.KGroupedTable;
-import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import java.util.List;
@@ -29,12 +29,27 @@ final class TableJoinOperations {
                         .filterNot(Functions::passes, Materialized.as(in.name()))),
                 Operation.table("tables stored mapValues", in -> in.table()
                         .mapValues(Functions::changed, Materialized.as(in.name()))),
-                Operation.table("grouped table aggregate", in -> grouped(in).aggregate(() -> null,
-                        (key, value, sum) -> Functions.combine(sum, value),
-                        (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
-                Operation.table("grouped table reduce", in -> grouped(in).reduce(Functions::combine,
-                        (sum, value) -> Functions.combine(value, sum), Materialized.as(in.name()))),
-                Operation.stream("grouped table count", in -> grouped(in).count().toStream().mapValues(count -> count.intValue())),
+                Operation.table(
+                        "foreign-key join", in -> in.table().join(in.table(), Functions::keyOf, Functions::combine)),
+                Operation.table("foreign-key leftJoin", in -> in.table()
+                        .leftJoin(
+                                in.table(),
+                                (key, value) -> Functions.keyOf(value + key.length()),
+                                Functions::combine,
+                                Materialized.as(in.name()))),
+                Operation.table("grouped table aggregate", in -> grouped(in)
+                        .aggregate(
+                                () -> null,
+                                (key, value, sum) -> Functions.combine(sum, value),
+                                (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
+                Operation.table("grouped table reduce", in -> grouped(in)
+                        .reduce(
+                                Functions::combine,
+                                (sum, value) -> Functions.combine(value, sum),
+                                Materialized.as(in.name()))),
+                Operation.stream(
+                        "grouped table count",
+                        in -> grouped(in).count().toStream().mapValues(count -> count.intValue())),
                 Operation.stream("tables outerJoin with itself", in -> {
                     KTable<String, Integer> table = in.table();
                     return table.outerJoin(table, Functions::combine).toStream();

@@ -2,9 +2,10 @@ package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.operator.Fold;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.state.StateEntry;
+
 /** Aggregates the rows of a table by group: subtracts the old value of a change and adds the new one, in one update. */
 final class AggregateChangesOperator extends StoredTable {
 

@@ -1,13 +1,13 @@
 package dev.millrace.streams.operator.table;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
+import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.ChangeTopic;
 import dev.millrace.streams.state.ChangelogFormat;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.operator.OperatorSetup;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.utils.ByteUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the old and the new value of a row to one value, with the bytes of Kafka Streams. The last byte tells which are present. If both are,

@@ -2,11 +2,12 @@ package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.TableStep;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** Turns the change of a row into records for its old and its new group: one record if they are the same. */
 final class GroupByOperator extends Operator {
 

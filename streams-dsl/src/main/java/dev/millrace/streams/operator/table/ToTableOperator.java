@@ -8,12 +8,12 @@ import dev.millrace.streams.state.StateEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the latest value of each key, in the order of arrival. A null value deletes the key. */
-final class ToTableOperator extends StoredTable {
+public class ToTableOperator extends StoredTable {
 
     /** Whether Kafka Streams would keep a store for this table. Without one, a filter after it sends more deletions. */
     private boolean materialized;
 
-    ToTableOperator(OperatorSetup setup, TableStep.ToTable step) {
+    protected ToTableOperator(OperatorSetup setup, TableStep.ToTable step) {
         super(setup, step.store());
         this.materialized = step.named();
     }

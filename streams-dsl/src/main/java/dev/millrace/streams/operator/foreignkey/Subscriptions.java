@@ -1,0 +1,95 @@
+package dev.millrace.streams.operator.foreignkey;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.state.ByteTable;
+import dev.millrace.streams.state.Cursor;
+import dev.millrace.streams.state.KeyRange;
+import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.TableOwner;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ObjIntConsumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The left rows that refer to each right row. A subscription is a row of its own, so those of one right row need not fit into the memory. Its key is
+ * the length of the foreign key, the foreign key and the left row's key. Its value is the left row's partition.
+ */
+final class Subscriptions implements RestorableStore, TableOwner {
+
+    private final StoreSetup setup;
+    private final ByteTable table;
+
+    Subscriptions(StoreSetup setup) {
+        this.setup = setup;
+        this.table = setup.tables().open(setup.topic(), this);
+    }
+
+    void add(Bytes foreignKey, Bytes rowKey, int partition, long timestampMs) {
+        byte[] key = keyOf(foreignKey, rowKey);
+        byte[] value = ByteBuffer.allocate(Integer.BYTES).putInt(partition).array();
+        if (!Arrays.equals(table.get(key), value)) {
+            put(key, value, timestampMs);
+        }
+    }
+
+    void remove(Bytes foreignKey, Bytes rowKey, long timestampMs) {
+        put(keyOf(foreignKey, rowKey), null, timestampMs);
+    }
+
+    /** Passes the key and the partition of each subscriber to the action, in the order of the keys. */
+    void forEach(Bytes foreignKey, ObjIntConsumer<byte[]> action) {
+        byte[] prefix = keyOf(foreignKey, Bytes.wrap(Bytes.EMPTY));
+        try (Cursor rows = table.scan(KeyRange.withPrefix(prefix), true)) {
+            for (Row row = rows.next(); row != null; row = rows.next()) {
+                action.accept(
+                        Arrays.copyOfRange(row.key(), prefix.length, row.key().length),
+                        ByteBuffer.wrap(requireNonNull(row.value())).getInt());
+            }
+        }
+    }
+
+    private void put(byte[] key, byte @Nullable [] value, long timestampMs) {
+        table.put(key, value);
+        setup.changelog().append(key, value, timestampMs);
+    }
+
+    private static byte[] keyOf(Bytes foreignKey, Bytes rowKey) {
+        return ByteBuffer.allocate(Integer.BYTES + foreignKey.get().length + rowKey.get().length)
+                .putInt(foreignKey.get().length)
+                .put(foreignKey.get())
+                .put(rowKey.get())
+                .array();
+    }
+
+    @Override
+    public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
+        records.forEach(record -> table.restore(record.key(), record.value()));
+    }
+
+    @Override
+    public String name() {
+        return setup.spec().name();
+    }
+
+    @Override
+    public String layout() {
+        return setup.spec().layout();
+    }
+
+    @Override
+    public void onResume(byte[] attributes) {
+        // The table has the whole state.
+    }
+
+    @Override
+    public byte[] prepareCheckpoint() {
+        return Bytes.EMPTY;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.millrace.streams.plan;
+
+import dev.millrace.streams.kstream.ValueJoinerWithKey;
+import java.util.List;
+
+/** A part of the join of two tables by a foreign key. */
+public sealed interface ForeignKeyStep extends Step {
+
+    ForeignKey join();
+
+    /** Sends requests for the changes of its parent, the left table. */
+    record Subscribe(ForeignKey join) implements ForeignKeyStep {}
+
+    /** Sends responses. Its parents are the topic of the requests and the right table. */
+    record Respond(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(subscriptions);
+        }
+
+        @Override
+        public boolean isJoin() {
+            return true;
+        }
+    }
+
+    /** Keeps the joined rows. Its parents are the topic of the responses and the {@link Subscribe} step. */
+    record Result(
+            ForeignKey join,
+            PlanNode leftTable,
+            ValueJoinerWithKey<Object, Object, Object, Object> joiner,
+            TableStep.ToTable table)
+            implements ForeignKeyStep {
+        @Override
+        public List<StoreSpec> stores() {
+            return table.stores();
+        }
+
+        @Override
+        public boolean isJoin() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.millrace.streams.stage;
+
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.plan.ForeignKeyStep;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.record.stored.InferredSerde;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Tells how the keys of a table are stored, and how they decide the partitions of its rows. */
+final class TableKeys {
+
+    private TableKeys() {}
+
+    /** Returns whether the keys have a window. Such a row is in the partition of its key without the window. */
+    static boolean areWindowed(PlanNode table) {
+        return origins(table).anyMatch(node -> node.step() instanceof WindowStep);
+    }
+
+    /** Returns the key serde for a store of the table's rows. The default serde knows no windows. */
+    static <K> @Nullable Serde<K> storedSerde(TableStage<K, ?> table) {
+        return table.keySerde() == null && areWindowed(table.node()) ? InferredSerde.placeholder() : table.keySerde();
+    }
+
+    /** Returns the key serde of the topic that the rows come from. A store on the way may have another one. */
+    static @Nullable Serde<?> partitioningSerde(PlanNode table) {
+        PlanNode source = origins(table).reduce(table, (later, earlier) -> earlier);
+        return source.step() instanceof Step.Source read ? read.keySerde() : null;
+    }
+
+    /** Returns the table, or else a copy whose rows are in the partitions of their whole keys. */
+    static <K, V> TableStage<K, V> partitionedByKey(TableStage<K, V> table, String name) {
+        if (!areWindowed(table.node())) {
+            return table.partitionedByKey(table.keySerde());
+        }
+        Serde<K> keys = storedSerde(table);
+        PlanNode source = table.graph()
+                .through(
+                        table.node(), new Step.Sink(name + TopologyGraph.REPARTITION_SUFFIX, keys, table.valueSerde()));
+        return TableStage.stored(table.graph(), source, name, name, Materialized.with(keys, table.valueSerde()));
+    }
+
+    /** Returns the node and those that its keys come from, back to a topic. */
+    private static Stream<PlanNode> origins(PlanNode table) {
+        return Stream.iterate(table, Objects::nonNull, TableKeys::keysFrom);
+    }
+
+    private static @Nullable PlanNode keysFrom(PlanNode node) {
+        if (node.step() instanceof ForeignKeyStep.Result result) {
+            return result.leftTable();
+        }
+        return node.parents().isEmpty() ? null : node.parents().get(0);
+    }
+}
