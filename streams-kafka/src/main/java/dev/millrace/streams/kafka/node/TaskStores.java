@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
@@ -71,10 +72,12 @@ final class TaskStores implements StateManager {
 
     /** Puts the stores on the engine's tables, as far as their kinds allow. A changelog identifies a table, so it can't serve two. */
     void moveTo(Tables tables) {
-        for (StateStore store : own.values()) {
-            if (Collections.frequency(changelogTopics.values(), changelogFor(store.name())) <= 1
-                    && StoreReplacement.apply(store, tables)) {
-                caches.add(store);
+        for (StateStore store : List.copyOf(own.values())) {
+            boolean sharesChangelog = Collections.frequency(changelogTopics.values(), changelogFor(store.name())) > 1;
+            StateStore moved = sharesChangelog ? null : StoreReplacement.apply(store, tables);
+            if (moved != null) {
+                own.put(store.name(), moved);
+                caches.add(moved);
             } else if (store.persistent() && changelogFor(store.name()) == null) {
                 LOG.warn(
                         "Store {} of task {} starts empty, since stores of its kind are rebuilt from a changelog: enable its logging.",

@@ -22,9 +22,17 @@ public final class StoreReplacement {
 
     private StoreReplacement() {}
 
-    /** Puts a newly built store on one of the tables, before its {@code init}. Other kinds of stores stay as they are, with the result false. */
-    public static boolean apply(StateStore root, Tables tables) {
+    /**
+     * Puts a newly built store on one of the tables, before its {@code init}.
+     *
+     * @return the store to use in its place, or null for a kind of store that stays as it is
+     */
+    public static @Nullable StateStore apply(StateStore root, Tables tables) {
         var wrappers = new ArrayList<StateStore>();
+        StateStore bare = root instanceof WrappedStateStore ? replacement(root, wrappers, tables) : null;
+        if (bare != null) {
+            return bare; // A builder of the program's own has returned the window or session store of a supplier.
+        }
         StateStore outer = root;
         for (String field = innerField(outer); field != null; field = innerField(outer)) {
             wrappers.add(outer);
@@ -32,11 +40,11 @@ public final class StoreReplacement {
             StateStore replacement = replacement(inner, wrappers, tables);
             if (replacement != null) {
                 KafkaInternals.setField(outer, field, replacement);
-                return true;
+                return root;
             }
             outer = inner;
         }
-        return false;
+        return null;
     }
 
     private static @Nullable String innerField(StateStore store) {

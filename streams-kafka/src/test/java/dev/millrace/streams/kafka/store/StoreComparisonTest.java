@@ -6,6 +6,7 @@ import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.MemoryStorage;
+import dev.millrace.streams.state.Tables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,6 +94,14 @@ class StoreComparisonTest {
                                 TEXT)
                         .withCachingEnabled(),
                 (store, draw) -> keyValue(store, draw, draw.timestamped()));
+    }
+
+    @Test
+    void a_window_store_without_wrappers_is_on_a_table_too() {
+        StateStore bare =
+                Stores.persistentWindowStore("s", RETENTION, WINDOW, false).get();
+
+        assertThat(StoreReplacement.apply(bare, Tables.IN_MEMORY)).isInstanceOf(WindowView.class);
     }
 
     @Test
