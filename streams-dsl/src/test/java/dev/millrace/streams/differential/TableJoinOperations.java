@@ -5,6 +5,7 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -12,6 +13,8 @@ import java.util.List;
  *
  * <p>If both sides of a join derive from one table, Kafka Streams sends wrong old values, and an inner join misses deletions. So such joins are left
  * or outer joins here, and end in a stream. {@code TableCompositionsTest} covers the others.
+ *
+ * <p>The left table of a foreign-key join has no repartition topic before it, since the order of that topic's records and the responses is not defined.
  */
 final class TableJoinOperations {
 
@@ -29,9 +32,9 @@ final class TableJoinOperations {
                         .filterNot(Functions::passes, Materialized.as(in.name()))),
                 Operation.table("tables stored mapValues", in -> in.table()
                         .mapValues(Functions::changed, Materialized.as(in.name()))),
-                Operation.table(
-                        "foreign-key join", in -> in.table().join(in.table(), Functions::keyOf, Functions::combine)),
-                Operation.table("foreign-key leftJoin", in -> in.table()
+                Operation.table("foreign-key join", in -> local(in, false)
+                        .join(in.table(), Functions::keyOf, Functions::combine)),
+                Operation.table("foreign-key leftJoin", in -> local(in, true)
                         .leftJoin(
                                 in.table(),
                                 (key, value) -> Functions.keyOf(value + key.length()),
@@ -63,5 +66,22 @@ final class TableJoinOperations {
 
     private static KGroupedTable<String, Integer> grouped(RandomTopology in) {
         return in.table().groupBy((key, value) -> KeyValue.pair(Functions.keyOf(value), Functions.changed(value)));
+    }
+
+    /**
+     * Returns a table that reads its topics directly.
+     *
+     * @param bursts whether a record may change a row twice. An inner join of Kafka Streams can then miss a deletion
+     */
+    private static KTable<String, Integer> local(RandomTopology in, boolean bursts) {
+        return switch (in.random.nextInt(bursts ? 4 : 3)) {
+            case 0 -> in.sources.table(in.topic());
+            case 1 -> in.sources.table(in.topic()).filter(Functions::passes);
+            case 2 -> in.sources.table(in.topic()).join(in.sources.table(in.topic()), Functions::combine);
+            default ->
+                in.sources.stream(in.topic())
+                        .flatMapValues(value -> Arrays.asList(value, Functions.changed(value)))
+                        .toTable();
+        };
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.streams.operator.foreignkey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of the left rows that have changed last. A row that changes quickly has several answers on their way, and all but the last can be
@@ -15,6 +16,10 @@ final class RecentVersions {
     private static final int ROWS_MAX = 4096;
 
     private final Map<Bytes, Integer> versions = new LinkedHashMap<>(16, 0.75f, true);
+
+    static int of(@Nullable Object value) {
+        return value == null ? Integer.MIN_VALUE : value.hashCode();
+    }
 
     void onRequest(Request request) {
         versions.put(request.rowKey(), request.version());

@@ -3,7 +3,6 @@ package dev.millrace.streams.operator.foreignkey;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.ForeignKey;
-import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ final class RequestOperator extends Operator {
         Bytes previous = format.foreignKeyOf(key, before);
         Bytes next = format.foreignKeyOf(key, value);
         Bytes rowKey = format.leftKeyBytes(key);
-        int version = Objects.hashCode(value);
+        int version = RecentVersions.of(value);
         boolean leaves = previous != null && !previous.equals(next);
         if (leaves) {
             // The deletion of an inner join's result has the event time of the partner, if that is later.
