@@ -23,6 +23,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-avro-serde</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
@@ -89,6 +93,9 @@
                     <exclude>org.apache.kafka:kafka-streams:*:*:compile</exclude>
                     <exclude>org.apache.kafka:connect-*</exclude>
                   </excludes>
+                  <includes>
+                    <include>dev.millrace:millrace-avro-serde</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -6,10 +6,13 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.stage.TopologyGraph;
+import dev.millrace.streams.stage.TypedSources;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Topology}: start streams here, then call {@link #build()}. Not thread-safe. */
@@ -31,6 +34,53 @@ public final class StreamsBuilder {
     /** Reads several topics. Records that are available at the same time are merged by event time. */
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
         return graph.stream(List.copyOf(topics), consumed);
+    }
+
+    /** Reads the values of a topic as a class, from Avro or JSON. The key is the text of the topic's key, or null. */
+    public <V> KStream<String, V> stream(String topic, Class<V> valueClass) {
+        return stream(topic, String.class, valueClass);
+    }
+
+    /** Reads the values of a topic as a class, and takes the event time from them. */
+    public <V> KStream<String, V> stream(String topic, Class<V> valueClass, Function<? super V, Instant> eventTime) {
+        return stream(topic, String.class, valueClass, Consumed.eventTime(eventTime));
+    }
+
+    /** Reads the keys and values of a topic as classes. */
+    public <K, V> KStream<K, V> stream(String topic, Class<K> keyClass, Class<V> valueClass) {
+        return stream(topic, keyClass, valueClass, Consumed.with(null, null));
+    }
+
+    public <K, V> KStream<K, V> stream(String topic, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
+        return TypedSources.stream(graph, topic, keyClass, valueClass, consumed);
+    }
+
+    /** Reads a topic as a table of classes. Its store and repartition topic are named {@code TOPIC-table}. */
+    public <K, V> KTable<K, V> table(String topic, Class<K> keyClass, Class<V> valueClass) {
+        return table(topic, keyClass, valueClass, Consumed.with(null, null), Materialized.with(null, null));
+    }
+
+    public <K, V> KTable<K, V> table(
+            String topic,
+            Class<K> keyClass,
+            Class<V> valueClass,
+            Consumed<K, V> consumed,
+            Materialized<K, V> materialized) {
+        return TypedSources.table(graph, topic, keyClass, valueClass, consumed, materialized);
+    }
+
+    /** Reads a topic as a table whose keys are a part of the values. The topic needs no keys, and must have no tombstones. */
+    public <K, V> KTable<K, V> table(String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
+        return table(topic, valueClass, key, Consumed.with(null, null), Materialized.with(null, null));
+    }
+
+    public <K, V> KTable<K, V> table(
+            String topic,
+            Class<V> valueClass,
+            Function<? super V, ? extends K> key,
+            Consumed<K, V> consumed,
+            Materialized<K, V> materialized) {
+        return TypedSources.table(graph, topic, valueClass, key, consumed, materialized);
     }
 
     /** Reads a topic as a table, with the application's default serdes. */

@@ -25,6 +25,7 @@ public final class StreamsConfig {
     public static final String STATE_CLEANUP_DELAY_MS_CONFIG = StateSettings.CLEANUP_DELAY_MS;
     public static final String REPLICATION_FACTOR_CONFIG = Settings.REPLICATION_FACTOR;
     public static final String STATESTORE_CACHE_MAX_BYTES_CONFIG = Settings.STATESTORE_CACHE_MAX_BYTES;
+    public static final String FORMAT_CONFIG = Settings.FORMAT;
     public static final String DEFAULT_KEY_SERDE_CLASS_CONFIG = Settings.DEFAULT_KEY_SERDE;
     public static final String DEFAULT_VALUE_SERDE_CLASS_CONFIG = Settings.DEFAULT_VALUE_SERDE;
     public static final String DEFAULT_TIMESTAMP_EXTRACTOR_CLASS_CONFIG = Settings.DEFAULT_TIMESTAMP_EXTRACTOR;

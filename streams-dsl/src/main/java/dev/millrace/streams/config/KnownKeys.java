@@ -1,12 +1,11 @@
 package dev.millrace.streams.config;
 
+import dev.millrace.streams.record.NearestName;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -93,33 +92,9 @@ public final class KnownKeys {
                         "Setting '" + key + "' is Kafka Streams' and has no effect here: " + missing + ". Remove it.");
             }
             if (!known.contains(key) && PREFIXES.stream().noneMatch(key::startsWith)) {
-                throw new ConfigException("Unknown setting '" + key + "'. Did you mean '" + nearest(key, known) + "'?");
+                throw new ConfigException(
+                        "Unknown setting '" + key + "'. Did you mean '" + NearestName.of(key, known) + "'?");
             }
         }
-    }
-
-    private static String nearest(String key, Set<String> known) {
-        return new TreeSet<>(known)
-                .stream()
-                        .min(Comparator.comparingInt(candidate -> distance(key, candidate)))
-                        .orElse("");
-    }
-
-    /** Returns the number of letters to insert, delete or replace. */
-    private static int distance(String one, String other) {
-        int[] above = new int[other.length() + 1];
-        for (int column = 0; column <= other.length(); column++) {
-            above[column] = column;
-        }
-        for (int row = 1; row <= one.length(); row++) {
-            int[] current = new int[other.length() + 1];
-            current[0] = row;
-            for (int column = 1; column <= other.length(); column++) {
-                int changed = above[column - 1] + (one.charAt(row - 1) == other.charAt(column - 1) ? 0 : 1);
-                current[column] = Math.min(changed, Math.min(above[column], current[column - 1]) + 1);
-            }
-            above = current;
-        }
-        return above[other.length()];
     }
 }

@@ -4,6 +4,9 @@ import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.process.Defaults;
 import dev.millrace.streams.process.FailurePolicy;
 import dev.millrace.streams.process.FailureResponse;
+import dev.millrace.streams.record.stored.StoredClasses;
+import dev.millrace.streams.record.topic.Format;
+import dev.millrace.streams.record.topic.TopicFormat;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -95,6 +98,7 @@ public record Settings(
     public static final String STATE_DIR = "state.dir";
     public static final String REPLICATION_FACTOR = "replication.factor";
     public static final String STATESTORE_CACHE_MAX_BYTES = "statestore.cache.max.bytes";
+    public static final String FORMAT = "format";
     public static final String DEFAULT_KEY_SERDE = "default.key.serde";
     public static final String DEFAULT_VALUE_SERDE = "default.value.serde";
     public static final String DEFAULT_TIMESTAMP_EXTRACTOR = "default.timestamp.extractor";
@@ -177,6 +181,13 @@ public record Settings(
                     Range.atLeast(0),
                     Importance.MEDIUM,
                     "Bytes for updates that are combined before they go downstream; 0 to send each update.")
+            .define(
+                    FORMAT,
+                    ConfigDef.Type.STRING,
+                    "connect-json",
+                    ConfigDef.ValidString.in(Format.names()),
+                    Importance.MEDIUM,
+                    "Format of output topics without a serde: avro, json, or connect-json for JSON in Connect's envelope.")
             .define(
                     DEFAULT_KEY_SERDE,
                     ConfigDef.Type.CLASS,
@@ -350,7 +361,12 @@ public record Settings(
         if (values != null) {
             values.configure(given, false);
         }
-        return new Defaults(keys, values, extractor != null ? extractor : TimestampExtractor.RECORD_TIME);
+        return new Defaults(
+                keys,
+                values,
+                extractor != null ? extractor : TimestampExtractor.RECORD_TIME,
+                StoredClasses.ofCaller(),
+                new TopicFormat(Format.named(config.getString(FORMAT)), given));
     }
 
     private static <T> @Nullable T instance(AbstractConfig config, String key, Class<T> type) {

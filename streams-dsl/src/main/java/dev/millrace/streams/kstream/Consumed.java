@@ -1,5 +1,9 @@
 package dev.millrace.streams.kstream;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,16 @@ public record Consumed<K, V>(
 
     public static <K, V> Consumed<K, V> as(String name) {
         return new Consumed<>(null, null, null, name);
+    }
+
+    /** Takes the event time from the value. A tombstone keeps the record's timestamp. */
+    @SuppressWarnings("unchecked") // The source's serde has read the value as V.
+    public static <K, V> Consumed<K, V> eventTime(Function<? super V, Instant> time) {
+        TimestampExtractor extractor = (record, partitionTimeMs) -> record.value() == null
+                ? record.timestamp()
+                : requireNonNull(time.apply((V) record.value()), "the event time is null")
+                        .toEpochMilli();
+        return new Consumed<>(null, null, extractor, null);
     }
 
     public Consumed<K, V> withKeySerde(Serde<K> serde) {

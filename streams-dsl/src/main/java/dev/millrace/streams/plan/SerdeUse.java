@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.record.topic.RecordSerde;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +29,13 @@ public record SerdeUse(String operator, String part, String place, String option
     }
 
     public String cannotRead(byte[] given) {
-        return "Operator '" + operator + "' can't read the " + part + " from " + place + ": " + name() + " was given "
-                + given.length + " bytes";
+        return "Operator '" + operator + "' can't read the " + part + " from " + place
+                + (serde instanceof RecordSerde ? "" : ": " + name() + " was given " + given.length + " bytes");
     }
 
     public String remedy() {
-        return "set the " + part + " serde in " + option + ", or default." + part + ".serde";
+        return "set the " + part + " serde in " + option
+                + (serde instanceof RecordSerde ? "" : ", or default." + part + ".serde");
     }
 
     /** Returns the type of a key or value for error messages. */

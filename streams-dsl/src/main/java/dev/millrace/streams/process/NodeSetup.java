@@ -85,6 +85,9 @@ final class NodeSetup implements OperatorSetup {
             operator = setupOf(node.parents().get(0)).sideOutput(stream.side());
             return operator;
         }
+        if (node.step().isJoin()) {
+            JoinKeys.check(node, blueprint.defaults());
+        }
         Operator built = create(node.step());
         for (int index = 0; index < node.parents().size(); index++) {
             setupOf(node.parents().get(index)).operator().addChild(built.input(index));
@@ -133,16 +136,28 @@ final class NodeSetup implements OperatorSetup {
         TimestampExtractor fallback =
                 internal ? TimestampExtractor.RECORD_TIME : blueprint.defaults().timestampExtractor();
         String read = source.topics().stream().map(topics::physical).collect(Collectors.joining(", "));
-        SerdeUse.Pair serdes = serdes(
-                "topic '" + read + "'", internal ? REGROUPING : "Consumed", source.keySerde(), source.valueSerde());
+        String place = "topic '" + read + "'";
+        Defaults defaults = blueprint.defaults();
+        SerdeUse.Pair serdes = internal
+                ? serdes(place, REGROUPING, source.keySerde(), source.valueSerde())
+                : SerdeUse.Pair.of(
+                        name(),
+                        place,
+                        "Consumed",
+                        defaults.forInput(source.keySerde(), true, name()),
+                        defaults.forInput(source.valueSerde(), false, name()));
         return new SourceOperator(this, serdes, extractor != null ? extractor : fallback);
     }
 
     private Operator sink(Step.Sink sink) {
         String topic = topics.physical(sink.topic());
-        String option = isInternal(sink.topic()) ? REGROUPING : "Produced";
-        return new SinkOperator(
-                this, context, topic, serdes("topic '" + topic + "'", option, sink.keySerde(), sink.valueSerde()));
+        String place = "topic '" + topic + "'";
+        Defaults defaults = blueprint.defaults();
+        SerdeUse.Pair serdes = isInternal(sink.topic())
+                ? serdes(place, REGROUPING, sink.keySerde(), sink.valueSerde())
+                : SerdeUse.Pair.of(
+                        name(), place, "Produced", defaults.outputKeySerde(sink), defaults.outputValueSerde(sink));
+        return new SinkOperator(this, context, topic, serdes);
     }
 
     @Override
@@ -242,14 +257,6 @@ final class NodeSetup implements OperatorSetup {
     private SerdeUse.Pair serdes(
             String place, String option, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         Defaults defaults = blueprint.defaults();
-        if (option.equals("Consumed") || option.equals("Produced")) {
-            return SerdeUse.Pair.of(
-                    name(),
-                    place,
-                    option,
-                    defaults.required(keySerde, true, name()),
-                    defaults.required(valueSerde, false, name()));
-        }
         return SerdeUse.Pair.of(name(), place, option, defaults.keySerde(keySerde), defaults.valueSerde(valueSerde));
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.topic.RecordSerde;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
@@ -16,6 +17,7 @@ final class SinkOperator extends Operator {
     private final SerdeUse.Pair serdes;
     private final Serializer<Object> keySerializer;
     private final Serializer<Object> valueSerializer;
+    private final boolean addsHeaders;
 
     @SuppressWarnings("unchecked")
     SinkOperator(OperatorSetup setup, TaskContext task, String topic, SerdeUse.Pair serdes) {
@@ -25,13 +27,15 @@ final class SinkOperator extends Operator {
         this.serdes = serdes;
         this.keySerializer = (Serializer<Object>) serdes.key().serde().serializer();
         this.valueSerializer = (Serializer<Object>) serdes.value().serde().serializer();
+        this.addsHeaders =
+                serdes.key().serde() instanceof RecordSerde || serdes.value().serde() instanceof RecordSerde;
     }
 
     @Override
     public void process(Object key, Object value, long timestampMs) {
         // A serializer may have to replace a header that describes the bytes which were read.
         Headers read = task.headers();
-        Headers headers = read == null ? null : new RecordHeaders(read);
+        Headers headers = read != null ? new RecordHeaders(read) : addsHeaders ? new RecordHeaders() : null;
         byte[] keyBytes;
         try {
             keyBytes = serialize(keySerializer, headers, key);

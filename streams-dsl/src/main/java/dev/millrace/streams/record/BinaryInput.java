@@ -51,9 +51,12 @@ public final class BinaryInput {
         return value;
     }
 
-    /** Reads a number of bytes or items, which can't exceed the remaining bytes. */
     public int readLength() {
-        long length = readLong();
+        return requireLength(readLong());
+    }
+
+    /** Checks a number of bytes or items, which can't exceed the remaining bytes. */
+    public int requireLength(long length) {
         if (length < 0 || length > bytes.length - position) {
             throw damaged();
         }

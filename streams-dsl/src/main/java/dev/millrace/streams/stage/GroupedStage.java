@@ -10,6 +10,7 @@ import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Reducer;
 import dev.millrace.streams.kstream.TimeWindowedKStream;
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.plan.CountSerde;
 import dev.millrace.streams.plan.Folding;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
@@ -17,7 +18,6 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the aggregates of a grouped stream. */
@@ -69,12 +69,12 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
     /** Takes one number more when the options of a count don't name the store, as Kafka Streams does. */
     Materialized<K, Long> counted(@Nullable Materialized<K, Long> materialized) {
         if (materialized == null) {
-            return Materialized.with(null, Serdes.Long());
+            return Materialized.with(null, CountSerde.INSTANCE);
         }
         if (materialized.storeName() == null) {
             graph.nextStoreName(AGGREGATE);
         }
-        return materialized.valueSerde() != null ? materialized : materialized.withValueSerde(Serdes.Long());
+        return materialized.valueSerde() != null ? materialized : materialized.withValueSerde(CountSerde.INSTANCE);
     }
 
     Materialized<K, V> reduced(Materialized<K, V> materialized) {

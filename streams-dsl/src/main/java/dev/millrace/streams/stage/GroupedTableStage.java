@@ -11,6 +11,7 @@ import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Reducer;
 import dev.millrace.streams.plan.ChangeTopic;
+import dev.millrace.streams.plan.CountSerde;
 import dev.millrace.streams.plan.Folding;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
@@ -48,7 +49,7 @@ final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
     public KTable<K, Long> count(@Nullable Named named, Materialized<K, Long> materialized) {
         Aggregator<K, V, Long> subtractor = (key, value, count) -> count - 1;
         Folding subtracting = Erased.aggregating(() -> 0L, subtractor);
-        return add(AGGREGATE, named, materialized, Serdes.Long(), new Folding.Counting(), subtracting);
+        return add(AGGREGATE, named, materialized, CountSerde.INSTANCE, new Folding.Counting(), subtracting);
     }
 
     @Override

@@ -34,11 +34,13 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         TableStage<K, ?> table =
                 other.partitionedByKey(stream.keyChanged ? Options.or(joined.keySerde(), other.keySerde()) : keys);
         PlanNode input = stream.node;
-        if (stream.keyChanged) {
+        Serde<?> tableKeys = TableKeys.partitioningSerde(table.node());
+        if (stream.keyChanged || TableKeys.differ(TableKeys.partitioningSerde(input), tableKeys)) {
             // The bytes of a key decide its partition, so they have to be the table's.
+            Serde<?> partitioning = joined.keySerde() != null ? joined.keySerde() : tableKeys;
             keys = Options.or(joined.keySerde(), Options.or(table.keySerde(), keys));
             String prefix = joined.name() != null ? joined.name() : input.name();
-            input = graph.repartitionForJoin(input, new Repartition(prefix, keys, values, null));
+            input = graph.repartitionForJoin(input, new Repartition(prefix, partitioning, values, null));
         }
         if (left) {
             graph.keepNullKeysAbove(input);

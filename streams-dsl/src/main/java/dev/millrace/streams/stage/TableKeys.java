@@ -32,6 +32,14 @@ final class TableKeys {
         return source.step() instanceof Step.Source read ? read.keySerde() : null;
     }
 
+    /**
+     * Returns whether one key serde is the inferred one and the other is named, so that equal keys may be in different
+     * partitions. For the default serde only a task can tell, and it refuses such a join.
+     */
+    static boolean differ(@Nullable Serde<?> one, @Nullable Serde<?> other) {
+        return one != null && other != null && (one instanceof InferredSerde) != (other instanceof InferredSerde);
+    }
+
     /** Returns the table, or else a copy whose rows are in the partitions of their whole keys. */
     static <K, V> TableStage<K, V> partitionedByKey(TableStage<K, V> table, String name) {
         if (!areWindowed(table.node())) {

@@ -75,10 +75,16 @@ public final class TopologyGraph {
         return TopologyPlan.of(nodes, repartitionTopics, time);
     }
 
+    /** Returns the source of a topic that is read as classes. */
+    PlanNode typedSource(String topic, Consumed<?, ?> consumed) {
+        return sourceOf(List.of(topic), consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX), consumed);
+    }
+
     private <K, V> PlanNode sourceOf(List<String> topics, String name, Consumed<K, V> consumed) {
         for (PlanNode source : sources) {
             List<String> read = ((Step.Source) source.step()).topics();
             if (read.equals(topics)) {
+                TypedSources.requireSame((Step.Source) source.step(), consumed);
                 return source;
             }
             for (String topic : topics) {

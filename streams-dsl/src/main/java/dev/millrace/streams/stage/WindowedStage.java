@@ -12,6 +12,7 @@ import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.plan.Folding;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.serde.WindowedSerde;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,11 @@ record WindowedStage<K, V>(GroupedStage<K, V> group, TimeWindows windows) implem
         PlanNode added = aggregation.add(store -> new WindowStep.Aggregate(folding, windows, store));
         Materialized<K, A> kept = aggregation.materialized;
         Serde<K> keys = kept.keySerde();
-        Serde<Windowed<K>> windowedKeys = keys == null ? null : new WindowedSerde<>(keys, windows.sizeMs());
+        Serde<Windowed<K>> windowedKeys = keys == null
+                ? null
+                : keys instanceof InferredSerde
+                        ? InferredSerde.placeholder()
+                        : new WindowedSerde<>(keys, windows.sizeMs());
         return new TableStage<>(group.graph, added, windowedKeys, kept.valueSerde(), kept.storeName());
     }
 }

@@ -3,7 +3,9 @@ package dev.millrace.streams.testing;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
+import dev.millrace.schemas.client.MemoryRegistry;
 import dev.millrace.streams.Topology;
+import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
@@ -90,6 +92,7 @@ public final class TopologyDriver implements AutoCloseable {
 
     public TopologyDriver(Topology topology, Map<String, ?> config, int partitions, Instant wallClockStart) {
         var all = new HashMap<String, Object>(SETTINGS);
+        all.put(KnownKeys.SCHEMA_REGISTRY_URL, MemoryRegistry.SCHEME + "topology-driver");
         all.putAll(config);
         this.settings = Settings.parse(all);
         this.nowMs = wallClockStart.toEpochMilli();
@@ -135,6 +138,30 @@ public final class TopologyDriver implements AutoCloseable {
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
         return new TestInputTopic<>(this, topic, keySerializer, valueSerializer);
+    }
+
+    /** Returns a writer of classes in the application's format. Avro's schemas are in memory unless the settings name a registry. */
+    public <K, V> TestInputTopic<K, V> createInputTopic(String topic, Class<K> keyClass, Class<V> valueClass) {
+        return createInputTopic(
+                topic,
+                settings.defaults().format().serde(keyClass, true).serializer(),
+                settings.defaults().format().serde(valueClass, false).serializer());
+    }
+
+    public <V> TestInputTopic<String, V> createInputTopic(String topic, Class<V> valueClass) {
+        return createInputTopic(topic, String.class, valueClass);
+    }
+
+    /** Returns a reader of classes, at the beginning of a topic. */
+    public <K, V> TestOutputTopic<K, V> createOutputTopic(String topic, Class<K> keyClass, Class<V> valueClass) {
+        return createOutputTopic(
+                topic,
+                settings.defaults().format().serde(keyClass, true).deserializer(),
+                settings.defaults().format().serde(valueClass, false).deserializer());
+    }
+
+    public <V> TestOutputTopic<String, V> createOutputTopic(String topic, Class<V> valueClass) {
+        return createOutputTopic(topic, String.class, valueClass);
     }
 
     /** Returns a reader for a topic, at its beginning. */

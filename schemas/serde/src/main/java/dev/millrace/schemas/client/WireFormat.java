@@ -13,8 +13,8 @@ public final class WireFormat {
     /** The length of the tag that {@link #writePrefix} writes. */
     public static final int PREFIX_BYTES = 5;
 
-    static final String KEY_HEADER = "__key_schema_id";
-    static final String VALUE_HEADER = "__value_schema_id";
+    public static final String KEY_HEADER = "__key_schema_id";
+    public static final String VALUE_HEADER = "__value_schema_id";
 
     private static final int GUID_TAG_BYTES = 17;
 

@@ -1,0 +1,78 @@
+package dev.millrace.streams.record.avro;
+
+import dev.millrace.schemas.client.Registry;
+import dev.millrace.schemas.client.RegistryConfig;
+import dev.millrace.schemas.client.TopicSchemas;
+import dev.millrace.schemas.client.WireReader;
+import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.mapping.Shape;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.avro.Schema;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the Avro readers and writers of an application, which share one client of the registry. Any thread. */
+public final class AvroTopics {
+
+    private final Registry registry;
+    private final RegistryConfig config;
+    private final TopicSchemas keys;
+    private final TopicSchemas values;
+
+    /** Reads records in Confluent's wire format. One thread only. */
+    @FunctionalInterface
+    public interface Decoder {
+
+        @Nullable
+        Object read(String topic, @Nullable Headers headers, byte[] record);
+    }
+
+    public AvroTopics(Map<String, ?> settings) {
+        this.config = new RegistryConfig(settings);
+        this.registry = config.registry();
+        this.keys = new TopicSchemas(config, registry, true);
+        this.values = new TopicSchemas(config, registry, false);
+    }
+
+    public Decoder decoder(DeclaredType type, boolean isKey) {
+        return new WireReader<Object>(isKey ? keys : values, (topic, schema) -> payloadReader(schema, type))::read;
+    }
+
+    /** Returns the writer for the values of a shape in a topic. Registers their schema. */
+    public Function<Object, byte[]> encoder(String topic, Shape shape, boolean isKey) {
+        TopicSchemas schemas = isKey ? keys : values;
+        Schema own = AvroSchemas.of(shape);
+        TopicSchemas.Writing writing = schemas.forWriting(topic, own);
+        if (!writing.schema().equals(own)) {
+            throw new ConfigException("Topic " + topic + ": a record class is written only with its own schema: remove "
+                    + RegistryConfig.USE_LATEST + " and " + RegistryConfig.USE_ID + ", or give the topic an AvroSerde");
+        }
+        return new AvroEncoder(shape, writing.id())::write;
+    }
+
+    /** Returns whether the keys or values of a topic may be Avro. Asks the registry each time. */
+    public boolean mayHaveSchema(String topic, boolean isKey) {
+        boolean byTopic = config.getString(isKey ? RegistryConfig.KEY_STRATEGY : RegistryConfig.VALUE_STRATEGY)
+                .endsWith("TopicNameStrategy");
+        return !byTopic || registry.version(topic + (isKey ? "-key" : "-value"), Registry.LATEST) != null;
+    }
+
+    private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {
+        if (schema.getType() == Schema.Type.BYTES) {
+            UnaryOperator<Object> conversion = AvroReaders.conversion(schema, type);
+            return (record, offset) -> conversion.apply(Arrays.copyOfRange(record, offset, record.length));
+        }
+        AvroReaders.Reader reader = new AvroReaders().of(schema, type);
+        return (record, offset) -> {
+            var in = new BinaryInput(record, offset);
+            Object value = reader.read(in);
+            in.requireEnd();
+            return value;
+        };
+    }
+}

@@ -1,0 +1,92 @@
+package dev.millrace.streams.record.json;
+
+import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.mapping.Conversions;
+import dev.millrace.streams.record.mapping.LogicalTypes;
+import dev.millrace.streams.record.mapping.Shape;
+import dev.millrace.streams.record.mapping.Shapes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A schema as Connect's envelope has it. An empty one stands for JSON without a schema. */
+record ConnectSchema(Map<?, ?> json) {
+
+    static final ConnectSchema NONE = new ConnectSchema(Map.of());
+
+    static ConnectSchema of(@Nullable Object json) {
+        return json instanceof Map<?, ?> map ? new ConnectSchema(map) : NONE;
+    }
+
+    boolean is(String type) {
+        return type.equals(json.get("type"));
+    }
+
+    /** Returns the schema of an array's "items", or of a map's "keys" or "values". */
+    ConnectSchema part(String name) {
+        return of(json.get(name));
+    }
+
+    /** Returns a struct's fields by name. */
+    Map<String, ConnectSchema> fields() {
+        var fields = new LinkedHashMap<String, ConnectSchema>();
+        if (json.get("fields") instanceof List<?> list) {
+            list.stream()
+                    .map(ConnectSchema::of)
+                    .forEach(field -> fields.put(String.valueOf(field.json.get("field")), field));
+        }
+        return fields;
+    }
+
+    /** Returns the function from a value in JSON to the value that it stands for. */
+    UnaryOperator<Object> decoder() {
+        UnaryOperator<Object> logical = LogicalTypes.decoder(
+                String.valueOf(json.get("name")),
+                json.get("version") != null,
+                part("parameters").json.get(LogicalTypes.SCALE));
+        if (is("bytes")) {
+            UnaryOperator<Object> bytes = Conversions.to(DeclaredType.of(byte[].class));
+            return value -> logical.apply(value instanceof String ? bytes.apply(value) : value);
+        }
+        return logical;
+    }
+
+    /** Returns the schema of a shape as JSON. Only the whole key or value, and the parts of a decimal, are required. */
+    static Map<String, Object> describe(Shape shape, boolean optional) {
+        var schema = new LinkedHashMap<String, Object>();
+        if (shape instanceof Shape.Scalar scalar) {
+            schema.put("type", scalar.carrier().typeName());
+            if (scalar.logicalName() != null) {
+                schema.put("name", scalar.logicalName());
+            }
+            if (scalar.isVersioned()) {
+                schema.put("version", 1);
+            }
+        } else if (shape instanceof Shape.Struct struct) {
+            schema.put("type", "struct");
+            schema.put("name", struct.name());
+            schema.put(
+                    "fields",
+                    struct.fields().stream()
+                            .map(field -> describe(field, !struct.equals(Shapes.DECIMAL)))
+                            .toList());
+        } else if (shape instanceof Shape.ListOf list) {
+            schema.put("type", "array");
+            schema.put("items", describe(list.items(), true));
+        } else if (shape instanceof Shape.MapOf map) {
+            schema.put("type", "map");
+            schema.put("keys", Map.of("type", "string"));
+            schema.put("values", describe(map.values(), true));
+        }
+        schema.put("optional", optional);
+        return schema;
+    }
+
+    private static Map<String, Object> describe(Shape.Field field, boolean optional) {
+        Map<String, Object> schema = describe(field.shape(), optional);
+        schema.put("field", field.name());
+        return schema;
+    }
+}

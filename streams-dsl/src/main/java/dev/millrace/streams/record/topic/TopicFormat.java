@@ -1,0 +1,59 @@
+package dev.millrace.streams.record.topic;
+
+import dev.millrace.schemas.client.RegistryConfig;
+import dev.millrace.streams.record.avro.AvroTopics;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the serdes of an application's typed input topics and of its output topics without a serde. Any thread. */
+public final class TopicFormat {
+
+    public static final TopicFormat DEFAULT = new TopicFormat(Format.CONNECT_JSON, Map.of());
+
+    private final Format format;
+    private final Map<String, ?> settings;
+    private @Nullable AvroTopics avro;
+
+    /** @param settings the settings for serdes, with those of the registry's client */
+    public TopicFormat(Format format, Map<String, ?> settings) {
+        this.format = format;
+        this.settings = settings;
+    }
+
+    /**
+     * Returns a serde that reads a class, and writes each value by its own class.
+     *
+     * @throws ConfigException if the format is Avro and the settings of the registry are missing or wrong
+     */
+    public <T> Serde<T> serde(Class<T> type, boolean isKey) {
+        if (format == Format.AVRO) {
+            avro();
+        }
+        return new RecordSerde<>(this, type, isKey);
+    }
+
+    Format format() {
+        return format;
+    }
+
+    boolean hasRegistry() {
+        return settings.get(RegistryConfig.URL) != null;
+    }
+
+    synchronized AvroTopics avro() {
+        if (!hasRegistry()) {
+            throw new ConfigException("Avro needs a schema registry: set " + RegistryConfig.URL + ".");
+        }
+        try {
+            if (avro == null) {
+                avro = new AvroTopics(settings);
+            }
+            return avro;
+        } catch (NoClassDefFoundError e) {
+            throw new ConfigException(
+                    "Avro needs the class " + e.getMessage() + ": add millrace-avro-serde and Avro to the class path.");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.millrace.streams.stage;
+
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValueMapper;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.record.stored.InferredSerde;
+import dev.millrace.streams.record.topic.TypedSerde;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Builds the streams and tables that read a topic as classes. Their writer may have partitioned by other bytes than the
+ * inferred serde has for the same key, so each counts as a stream whose key has changed.
+ */
+public final class TypedSources {
+
+    private TypedSources() {}
+
+    public static <K, V> KStream<K, V> stream(
+            TopologyGraph graph, String topic, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
+        PlanNode source = graph.typedSource(topic, typed(keyClass, valueClass, consumed));
+        return new StreamStage<>(graph, source, InferredSerde.placeholder(), InferredSerde.placeholder(), true);
+    }
+
+    /** Starts a table by the keys of a topic. */
+    public static <K, V> KTable<K, V> table(
+            TopologyGraph graph,
+            String topic,
+            Class<K> keyClass,
+            Class<V> valueClass,
+            Consumed<K, V> consumed,
+            Materialized<K, V> materialized) {
+        return table(graph, topic, typed(keyClass, valueClass, consumed), materialized, (key, value) -> {
+            if (key == null) {
+                throw new IllegalArgumentException("Topic '" + topic
+                        + "' has a record without a key: name the key's component, " + "as in table(topic, "
+                        + valueClass.getSimpleName() + ".class, " + valueClass.getSimpleName() + "::id)");
+            }
+            return key;
+        });
+    }
+
+    /** Starts a table by a part of the values of a topic. */
+    public static <K, V> KTable<K, V> table(
+            TopologyGraph graph,
+            String topic,
+            Class<V> valueClass,
+            Function<? super V, ? extends K> keyOfValue,
+            Consumed<K, V> consumed,
+            Materialized<K, V> materialized) {
+        var read = new Consumed<String, V>(null, consumed.valueSerde(), consumed.timestampExtractor(), consumed.name());
+        return table(graph, topic, typed(String.class, valueClass, read), materialized, (String key, V value) -> {
+            if (value == null) {
+                throw new IllegalArgumentException(
+                        "Topic '" + topic + "' has a tombstone, which has no value to take the key from: "
+                                + "read the topic's keys, with table(topic, keyClass, valueClass)");
+            }
+            return keyOfValue.apply(value);
+        });
+    }
+
+    /** Returns the options with the serdes that read two classes, where they name no other. */
+    public static <K, V> Consumed<K, V> typed(Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
+        return new Consumed<>(
+                consumed.keySerde() != null ? consumed.keySerde() : new TypedSerde<>(keyClass),
+                consumed.valueSerde() != null ? consumed.valueSerde() : new TypedSerde<>(valueClass),
+                consumed.timestampExtractor(),
+                consumed.name());
+    }
+
+    /** Refuses a second reading of a topic with other classes or another event time, since both share the first one's source. */
+    static void requireSame(Step.Source first, Consumed<?, ?> second) {
+        boolean typed = Stream.of(first.keySerde(), first.valueSerde(), second.keySerde(), second.valueSerde())
+                .anyMatch(TypedSerde.class::isInstance);
+        if (typed
+                && !first.equals(new Step.Source(
+                        first.topics(), second.keySerde(), second.valueSerde(), second.timestampExtractor()))) {
+            throw new TopologyException(
+                    "Topic " + first.topics() + " is read twice, with different classes or event times: "
+                            + "read it once and use the stream twice; toTable() makes a table of it.");
+        }
+    }
+
+    private static <S, K, V> KTable<K, V> table(
+            TopologyGraph graph,
+            String topic,
+            Consumed<S, V> consumed,
+            Materialized<K, V> materialized,
+            KeyValueMapper<S, V, K> keys) {
+        String name = consumed.name() != null ? consumed.name() : topic + "-table";
+        Materialized<K, V> kept =
+                Options.withSerdes(materialized, InferredSerde.placeholder(), InferredSerde.placeholder());
+        PlanNode source = graph.typedSource(topic, consumed.withName(name + "-source"));
+        PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
+        PlanNode rows = graph.repartition(keyed, new Repartition(name, kept.keySerde(), kept.valueSerde(), null));
+        return TableStage.stored(graph, rows, name, kept.storeName() != null ? kept.storeName() : name, kept);
+    }
+}
