@@ -1,7 +1,7 @@
 package dev.millrace.streams.kstream;
 
 /**
- * Options for a foreign-key join. The name becomes part of the names of its topics and stores: name each join of a topology that will evolve.
+ * Options for a foreign-key join. The name becomes part of the names of its repartition topics and of the store of its subscriptions: name each join of a topology that will evolve.
  *
  * @param <K> the keys of the left table
  * @param <KO> the keys of the right table

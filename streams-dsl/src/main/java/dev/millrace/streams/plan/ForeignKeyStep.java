@@ -6,10 +6,8 @@ import java.util.List;
 /** A part of the join of two tables by a foreign key. */
 public sealed interface ForeignKeyStep extends Step {
 
-    ForeignKey join();
-
-    /** Sends requests for the changes of its parent, the left table. */
-    record Subscribe(ForeignKey join) implements ForeignKeyStep {}
+    /** Sends requests for the changes of its parent, the left table. The subscriptions are a store of the {@link Respond} step. */
+    record Subscribe(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {}
 
     /** Sends responses. Its parents are the topic of the requests and the right table. */
     record Respond(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {

@@ -47,9 +47,6 @@ record ForeignKeyJoin<K>(
         String name = joined != null ? joined.name() : numbered;
         graph.skipNames(OTHER_NAMES);
         String storeName = graph.storeNameOf(materialized, "KTABLE-FK-JOIN-OUTPUT-");
-        if (joined != null && materialized.storeName() == null) {
-            storeName = name + "-result";
-        }
 
         // A window may close while its messages are on their way, so its rows are copied to a store that keeps them.
         TableStage<K, ?> rows = TableKeys.areWindowed(left.node())
@@ -65,10 +62,11 @@ record ForeignKeyJoin<K>(
                 TableKeys.partitioningSerde(partners.node()),
                 partners.valueSerde());
 
-        PlanNode subscribe = graph.add(name + "-subscribe", new ForeignKeyStep.Subscribe(join), rows.node());
-        PlanNode requests = graph.through(subscribe, Step.Sink.ofMessages(join.requestTopic()));
         StoreSpec subscriptions = StoreSpec.of(name + "-subscriptions", Materialized.with(null, null), null)
                 .withLayout("subscriptions");
+        PlanNode subscribe =
+                graph.add(name + "-subscribe", new ForeignKeyStep.Subscribe(join, subscriptions), rows.node());
+        PlanNode requests = graph.through(subscribe, Step.Sink.ofMessages(join.requestTopic()));
         PlanNode respond = graph.add(
                 name + "-respond", new ForeignKeyStep.Respond(join, subscriptions), requests, partners.node());
         PlanNode responses = graph.through(respond, Step.Sink.ofMessages(join.responseTopic()));

@@ -15,6 +15,6 @@ public final class ForeignKeyOperators {
         } else if (step instanceof ForeignKeyStep.Result result) {
             return new ResultOperator(setup, result);
         }
-        return new RequestOperator(setup, step.join());
+        return new RequestOperator(setup, (ForeignKeyStep.Subscribe) step);
     }
 }

@@ -1,8 +1,11 @@
 package dev.millrace.streams.operator.foreignkey;
 
+import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.plan.ForeignKey;
+import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.plan.ForeignKeyStep;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +15,31 @@ final class RequestOperator extends Operator {
     private final JoinFormat format;
     private final boolean left;
     private final int partition;
+    private final Backfill backfill;
 
-    RequestOperator(OperatorSetup setup, ForeignKey join) {
+    RequestOperator(OperatorSetup setup, ForeignKeyStep.Subscribe step) {
         super(setup);
-        this.format = new JoinFormat(setup, join);
-        this.left = join.left();
+        this.format = new JoinFormat(setup, step.join());
+        this.left = step.join().left();
         this.partition = setup.partition();
-        setup.parentTable(0).sendOldValues(true);
+        TableOperator table = setup.parentTable(0);
+        table.sendOldValues(true);
+        this.backfill = new Backfill(
+                table,
+                setup.committedLong(step.subscriptions(), 's', 0),
+                1,
+                (key, row) -> process(key, row.value(), row.timestampMs()));
+    }
+
+    @Override
+    public void start() {
+        backfill.step();
+    }
+
+    @Override
+    public boolean flush(BooleanSupplier timeIsUp) {
+        backfill.step();
+        return true;
     }
 
     @Override

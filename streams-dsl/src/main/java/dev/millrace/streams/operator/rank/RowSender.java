@@ -1,6 +1,7 @@
 package dev.millrace.streams.operator.rank;
 
 import dev.millrace.streams.kstream.Windowed;
+import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
