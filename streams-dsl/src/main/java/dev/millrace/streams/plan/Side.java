@@ -5,7 +5,10 @@ public enum Side {
     LATE,
     OTHER_LATE,
     UNMATCHED,
-    OTHER_UNMATCHED;
+    OTHER_UNMATCHED,
+
+    /** Work that the operator puts off. It comes back through a topic. */
+    DEFERRED;
 
     public boolean isLate() {
         return this == LATE || this == OTHER_LATE;

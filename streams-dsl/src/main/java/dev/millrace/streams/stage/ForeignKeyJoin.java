@@ -8,6 +8,7 @@ import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.plan.ForeignKey;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
@@ -69,6 +70,8 @@ record ForeignKeyJoin<K>(
         PlanNode requests = graph.through(subscribe, Step.Sink.ofMessages(join.requestTopic()));
         PlanNode respond = graph.add(
                 name + "-respond", new ForeignKeyStep.Respond(join, subscriptions), requests, partners.node());
+        PlanNode deferred = graph.add(name + "-deferred", new Step.SideStream(Side.DEFERRED), respond);
+        graph.add(name + "-deferred-sink", Step.Sink.ofMessages(join.requestTopic()), deferred);
         PlanNode responses = graph.through(respond, Step.Sink.ofMessages(join.responseTopic()));
 
         Materialized<K, VR> kept = Options.withSerdes(materialized, rows.keySerde(), null);

@@ -16,6 +16,11 @@ record Request(boolean subscribes, Reply reply, int replyTo, int version, Bytes 
 
     private static final int HEADER_BYTES = 2 + 2 * Integer.BYTES;
 
+    /** Returns the right task's request to itself, to send the right row to the subscribers from this one on. */
+    static Request forUpdatesFrom(Bytes rowKey) {
+        return new Request(false, Reply.UPDATE, 0, 0, rowKey);
+    }
+
     static Request of(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         Bytes rowKey = Bytes.wrap(Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length));

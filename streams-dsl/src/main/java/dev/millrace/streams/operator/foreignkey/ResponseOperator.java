@@ -1,32 +1,41 @@
 package dev.millrace.streams.operator.foreignkey;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.ForeignKeyStep;
+import dev.millrace.streams.plan.Side;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the subscriptions to the right rows, answers requests, and sends each change of a right row to its subscribers. */
 final class ResponseOperator extends Operator {
 
+    /** Keeps the work for one record well below the timeout of a transaction. */
+    static final int UPDATES_PER_STEP_MAX = 10_000;
+
     private final JoinFormat format;
     private final Subscriptions subscriptions;
     private final TableLookup rightRows;
+    private final SideOutput deferred;
     private final Operator rightChanges;
 
     ResponseOperator(OperatorSetup setup, ForeignKeyStep.Respond step) {
         super(setup);
         this.format = new JoinFormat(setup, step.join());
         this.subscriptions = setup.openStore(step.subscriptions(), Subscriptions::new);
+        this.deferred = setup.sideOutput(Side.DEFERRED);
         TableOperator right = setup.parentTable(1);
         right.sendOldValues(true); // A filter upstream then sends no needless deletions.
         this.rightRows = right.sentRows();
         this.rightChanges = new Operator(setup) {
             @Override
             public void process(Object key, Object value, long timestampMs) {
-                onRightChange(key, value, timestampMs);
+                publish(format.rightKeyBytes(key), value, Subscriptions.LOWEST_KEY, timestampMs);
             }
         };
     }
@@ -40,6 +49,11 @@ final class ResponseOperator extends Operator {
     public void process(@Nullable Object key, Object value, long timestampMs) {
         Request request = Request.of((byte[]) value);
         Bytes foreignKey = key == null ? null : Bytes.wrap((byte[]) key);
+        if (request.reply() == Reply.UPDATE) {
+            TableLookup.Found row = rightRow(foreignKey);
+            publish(requireNonNull(foreignKey), row == null ? null : row.value(), request.rowKey(), timestampMs);
+            return;
+        }
         if (foreignKey != null && request.subscribes()) {
             subscriptions.add(foreignKey, request.rowKey(), request.replyTo(), timestampMs);
         } else if (foreignKey != null) {
@@ -51,7 +65,7 @@ final class ResponseOperator extends Operator {
     }
 
     private void answer(@Nullable Bytes foreignKey, Request request, long timestampMs) {
-        TableLookup.Found row = foreignKey == null ? null : rightRows.find(format.readRightKey(foreignKey.get()));
+        TableLookup.Found row = rightRow(foreignKey);
         var response = new Response(
                 request.replyTo(),
                 request.reply(),
@@ -61,12 +75,21 @@ final class ResponseOperator extends Operator {
         forward(request.rowKey().get(), response, row == null ? timestampMs : Math.max(timestampMs, row.timestampMs()));
     }
 
-    private void onRightChange(Object key, @Nullable Object value, long timestampMs) {
-        Bytes foreignKey = format.rightKeyBytes(key);
+    /** Sends a right row to the subscribers from a key on. If they are too many for one step, a request continues with the others. */
+    private void publish(Bytes foreignKey, @Nullable Object value, Bytes first, long timestampMs) {
         Bytes bytes = format.rightValueBytes(value);
-        subscriptions.forEach(
+        Bytes next = subscriptions.scan(
                 foreignKey,
+                first,
+                UPDATES_PER_STEP_MAX,
                 (rowKey, partition) ->
                         forward(rowKey, new Response(partition, Reply.UPDATE, 0, foreignKey, bytes), timestampMs));
+        if (next != null) {
+            deferred.process(foreignKey.get(), Request.forUpdatesFrom(next), timestampMs);
+        }
+    }
+
+    private TableLookup.@Nullable Found rightRow(@Nullable Bytes foreignKey) {
+        return foreignKey == null ? null : rightRows.find(format.readRightKey(foreignKey.get()));
     }
 }

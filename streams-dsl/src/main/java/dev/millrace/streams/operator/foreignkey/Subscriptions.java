@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subscriptions implements RestorableStore, TableOwner {
 
+    static final Bytes LOWEST_KEY = Bytes.wrap(Bytes.EMPTY);
+
     private final StoreSetup setup;
     private final ByteTable table;
 
@@ -43,15 +45,29 @@ final class Subscriptions implements RestorableStore, TableOwner {
         put(keyOf(foreignKey, rowKey), null, timestampMs);
     }
 
-    /** Passes the key and the partition of each subscriber to the action, in the order of the keys. */
-    void forEach(Bytes foreignKey, ObjIntConsumer<byte[]> action) {
-        byte[] prefix = keyOf(foreignKey, Bytes.wrap(Bytes.EMPTY));
-        try (Cursor rows = table.scan(KeyRange.withPrefix(prefix), true)) {
+    /**
+     * Passes the key and the partition of some subscribers to the action, in the order of the keys.
+     *
+     * @param first the lowest key
+     * @return the key of the next subscriber, or null if there is none
+     */
+    @Nullable
+    Bytes scan(Bytes foreignKey, Bytes first, int subscribersMax, ObjIntConsumer<byte[]> action) {
+        byte[] prefix = keyOf(foreignKey, LOWEST_KEY);
+        try (Cursor rows = table.scan(
+                new KeyRange(
+                        keyOf(foreignKey, first), KeyRange.withPrefix(prefix).to()),
+                true)) {
+            int passed = 0;
             for (Row row = rows.next(); row != null; row = rows.next()) {
+                byte[] rowKey = Arrays.copyOfRange(row.key(), prefix.length, row.key().length);
+                if (passed++ == subscribersMax) {
+                    return Bytes.wrap(rowKey);
+                }
                 action.accept(
-                        Arrays.copyOfRange(row.key(), prefix.length, row.key().length),
-                        ByteBuffer.wrap(requireNonNull(row.value())).getInt());
+                        rowKey, ByteBuffer.wrap(requireNonNull(row.value())).getInt());
             }
+            return null;
         }
     }
 

@@ -12,6 +12,7 @@ import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.operator.table.TableFixture;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,22 @@ class ForeignKeyJoinTest {
         test.skipChanges();
         test.put("customers", "ada", "UK");
         assertThat(test.changes()).hasSize(250).doesNotHaveDuplicates().allMatch(change -> change.endsWith("+UK"));
+    }
+
+    @Test
+    void more_subscribers_than_one_step_takes_get_the_change_once() {
+        int orders = 2 * ResponseOperator.UPDATES_PER_STEP_MAX + 1;
+        test.start(joined(test, false), 2).commitWhenTold();
+        IntStream.range(0, orders).forEach(order -> test.put("orders", "order" + order, "ada:tea"));
+        test.skipChanges();
+        test.put("customers", "ada", "UK");
+        List<String> changes = test.changes();
+        assertThat(changes.size()).isEqualTo(orders);
+        assertThat(changes.stream()
+                        .filter(change -> change.endsWith("+UK"))
+                        .distinct()
+                        .count())
+                .isEqualTo(orders);
     }
 
     @Test
