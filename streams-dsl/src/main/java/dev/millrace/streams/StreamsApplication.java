@@ -67,7 +67,7 @@ public final class StreamsApplication implements AutoCloseable {
      *     a serde
      */
     public StreamsApplication(Topology topology, Map<String, ?> config) {
-        this.settings = Settings.parse(config);
+        this.settings = Settings.parse(topology.complete(config));
         var topics = new InternalTopics(settings.applicationId(), topology.plan());
         Clients.check(settings);
         Engine.check(settings, topics);

@@ -1,15 +1,53 @@
 package dev.millrace.streams;
 
+import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopologyPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
 
 /** A finished topology, for an application or a test driver to run. Immutable; may be run several times. */
 public final class Topology {
 
     private final TopologyPlan plan;
+    private final List<String> discarded;
 
     Topology(TopologyPlan plan) {
+        this(plan, List.of());
+    }
+
+    private Topology(TopologyPlan plan, List<String> discarded) {
         this.plan = plan;
+        this.discarded = discarded;
+    }
+
+    /**
+     * Returns this topology with the consent to leave internal topics of an earlier one behind. It has the effect of the setting {@code
+     * internal.topics.discard} wherever the program runs.
+     *
+     * @param topics without the application's id, such as {@code counts-changelog}
+     */
+    public Topology discarding(String... topics) {
+        return new Topology(
+                plan, Stream.concat(discarded.stream(), Stream.of(topics)).toList());
+    }
+
+    /** Returns an application's settings with the discarded topics added. */
+    Map<String, ?> complete(Map<String, ?> config) {
+        if (discarded.isEmpty()) {
+            return config;
+        }
+        var completed = new HashMap<String, Object>(config);
+        Object given = completed.getOrDefault(Settings.TOPICS_DISCARD, "");
+        var topics = new ArrayList<Object>(
+                (List<?>) ConfigDef.parseType(Settings.TOPICS_DISCARD, given, ConfigDef.Type.LIST));
+        discarded.forEach(topic -> topics.add(config.get(Settings.APPLICATION_ID) + "-" + topic));
+        completed.put(Settings.TOPICS_DISCARD, topics);
+        return completed;
     }
 
     /** Returns sub-topologies, operators and stores as text, in the format of Kafka Streams' {@code Topology#describe}. */

@@ -13,12 +13,18 @@ import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.serde.JsonSerde;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** The job of the {@link WarmUpPipeline}: aggregates with and without a window, in JSON. Its results mean nothing. */
+/** The job of the {@link WarmUpPipeline}: aggregates with and without a window, and a ranking, in JSON. Its results mean nothing. */
 public final class WarmUpJob implements Job {
+
+    private static final Comparator<Basket> BY_ITEMS = Comparator.<Basket>comparingLong(
+                    basket -> basket.orders().get(0).items())
+            .thenComparingLong(basket -> basket.orders().get(0).id())
+            .reversed();
 
     record Order(long id, String customer, long items) {}
 
@@ -41,9 +47,12 @@ public final class WarmUpJob implements Job {
                         () -> new Basket(List.of()),
                         (customer, value, basket) -> new Basket(List.of(value)),
                         Materialized.<String, Basket>as("baskets").withValueSerde(JsonSerde.of(Basket.class)))
+                .topN(10, (customer, basket) -> customer.window().start(), BY_ITEMS)
+                .mapValues(row -> row.value())
                 .toStream()
-                .flatMap((window, basket) -> basket.orders().stream()
-                        .map(last -> KeyValue.pair(window.key(), last.items()))
+                .filter((rank, basket) -> basket != null)
+                .flatMap((rank, basket) -> basket.orders().stream()
+                        .map(last -> KeyValue.pair(last.customer(), last.items()))
                         .toList())
                 .groupByKey(Grouped.with(Serdes.String(), Serdes.Long()))
                 .aggregate(

@@ -1,89 +1,92 @@
 package dev.millrace.examples.trending;
 
+import static java.util.Comparator.comparingLong;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
-import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.KStream;
-import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.kstream.Rank;
+import dev.millrace.streams.kstream.Ranked;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.serde.JsonSerde;
 import java.time.Duration;
-import java.time.InstantSource;
-import org.apache.kafka.common.serialization.Serde;
+import java.util.Comparator;
 import org.apache.kafka.common.serialization.Serdes;
 
-/**
- * Ranks hashtags for each minute of event time.
- *
- * <pre>
- *   tweets ─┬─ popular? ───────────────────────────────────────────▶ popular-tweets
- *           └─ by hashtag and minute: tweets, engagement ─┬─────────▶ hashtag-counts
- *                                                         └─ by minute: best ten ─▶ trending-hashtags
- * </pre>
- *
- * Tweets may arrive in any order, days apart: windows never close, and later results replace earlier ones. With any
- * value in the setting {@code live}, they close after an hour, so that an endless input does not keep all counts.
- */
+/** Counts hashtags per minute, and ranks them. */
 public final class TrendingHashtags implements Job {
 
-    private static final Duration WINDOW = Duration.ofMinutes(1);
-    private static final Duration LIVE_GRACE = Duration.ofHours(1);
-
-    private static final Serde<Tweet> TWEET = new TweetSerde(InstantSource.system());
-    private static final Serde<Tally> TALLY = JsonSerde.of(Tally.class);
-    private static final Serde<Standing> STANDING = JsonSerde.of(Standing.class);
-    private static final Serde<Ranking> RANKING = JsonSerde.of(Ranking.class);
-    private static final Serde<Rank> RANK = JsonSerde.of(Rank.class);
+    private static final Comparator<Tally> MOST_USED_FIRST =
+            comparingLong(Tally::tweets).thenComparingLong(Tally::engagement).reversed();
 
     @Override
     public Topology build(JobContext job) {
-        String tweetsTopic = job.setting("tweets.topic", "tweets");
-        String popularTopic = job.setting("popular.topic", "popular-tweets");
-        String countsTopic = job.setting("counts.topic", "hashtag-counts");
-        String trendingTopic = job.setting("trending.topic", "trending-hashtags");
-        Duration grace = job.setting("live", "").isBlank() ? TimeWindows.UNLIMITED_GRACE : LIVE_GRACE;
         var builder = new StreamsBuilder();
 
-        KStream<byte[], Tweet> tweets = builder.stream(
-                tweetsTopic, Consumed.with(Serdes.ByteArray(), TWEET).withTimestampExtractor(Tweet::eventTime));
+        // Files have tweets in any order, so their minutes stay open. Those of a live feed close after an hour,
+        // and a single post with a wrong time must not close them early.
+        Duration grace = TimeWindows.UNLIMITED_GRACE;
+        if (!job.setting("live", "").isBlank()) {
+            grace = Duration.ofHours(1);
+            builder.limitClockJump(Duration.ofMinutes(1));
+        }
 
-        tweets.filter((key, tweet) -> tweet != null && tweet.popular()).to(popularTopic);
+        KStream<byte[], Tweet> tweets = builder.stream(job.setting("tweets.topic", "tweets"), Tweet.FROM_JSON)
+                .filter((key, tweet) -> tweet != null);
 
-        KStream<Windowed<String>, Tally> tallies = tweets.filter((key, tweet) -> tweet != null)
-                .flatMap((key, tweet) -> tweet.hashtags().stream()
-                        .map(hashtag -> KeyValue.pair(hashtag, tweet.engagement()))
-                        .toList())
-                .groupByKey(Grouped.with(Serdes.String(), Serdes.Long()).withName("by-hashtag"))
-                .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW, grace))
-                .aggregate(
-                        () -> Tally.NONE,
-                        (hashtag, engagement, tally) -> tally.plus(engagement),
-                        Materialized.<String, Tally>as("tallies").withValueSerde(TALLY))
-                .toStream();
+        KTable<Windowed<String>, Tally> tallies = tweets.flatMap((key, tweet) -> tweet.engagementByHashtag())
+                .groupByKey(Grouped.with("by-hashtag", Serdes.String(), Serdes.Long()))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), grace))
+                .aggregate(() -> new Tally(0, 0), (hashtag, engagement, tally) -> tally.plus(engagement), Tally.STORE);
 
-        tallies.map((hashtag, tally) ->
-                        KeyValue.pair(hashtag.key() + "@" + hashtag.window().start(), Long.toString(tally.tweets())))
-                .to(countsTopic, Produced.with(Serdes.String(), Serdes.String()));
+        tallies.topN(10, (hashtag, tally) -> hashtag.window().start(), MOST_USED_FIRST, Grouped.as("top-ten"))
+                .mapValues(Trend::of)
+                .toStream((rank, trend) -> rank.group() + "#" + rank.rank())
+                .to(job.setting("trending.topic", "trending-hashtags"), Trend.AS_JSON);
 
-        tallies.map((hashtag, tally) -> KeyValue.pair(
-                        hashtag.window().start(), new Standing(hashtag.key(), tally.tweets(), tally.engagement())))
-                .groupByKey(Grouped.with(Serdes.Long(), STANDING).withName("by-minute"))
-                .aggregate(
-                        () -> Ranking.EMPTY,
-                        (windowStart, standing, ranking) -> ranking.with(standing),
-                        Materialized.<Long, Ranking>as("rankings")
-                                .withValueSerde(RANKING)
-                                .withCachingDisabled())
-                .toStream()
-                .flatMap((windowStart, ranking) -> ranking.changedRanks(windowStart))
-                .to(trendingTopic, Produced.with(Serdes.String(), RANK));
+        tallies.toStream((hashtag, tally) ->
+                        hashtag.key() + "@" + hashtag.window().start())
+                .mapValues(tally -> Long.toString(tally.tweets()))
+                .to(job.setting("counts.topic", "hashtag-counts"), Produced.with(Serdes.String(), Serdes.String()));
 
-        return builder.build();
+        tweets.filter((key, tweet) -> tweet.popular()).to(job.setting("popular.topic", "popular-tweets"));
+
+        // Data folders of earlier releases have these topics. The ranks follow from the tallies.
+        return builder.build().discarding("by-minute-repartition", "rankings-changelog");
+    }
+
+    /** The tweets with a hashtag in a minute, and the likes and replies of the popular ones. */
+    record Tally(long tweets, long engagement) {
+
+        static final Materialized<String, Tally> STORE =
+                Materialized.<String, Tally>as("tallies").withValueSerde(JsonSerde.of(Tally.class));
+
+        Tally plus(long engagementOfTweet) {
+            return new Tally(tweets + 1, engagement + engagementOfTweet);
+        }
+    }
+
+    /** A row of the trending table. */
+    record Trend(
+            @JsonProperty("window_start") long windowStart, int rank, String hashtag, long tweets, long engagement) {
+
+        static final Produced<String, Trend> AS_JSON = Produced.with(Serdes.String(), JsonSerde.of(Trend.class));
+
+        static Trend of(Rank<Long> rank, Ranked<Windowed<String>, Tally> row) {
+            return new Trend(
+                    rank.group(),
+                    rank.rank(),
+                    row.key().key(),
+                    row.value().tweets(),
+                    row.value().engagement());
+        }
     }
 }

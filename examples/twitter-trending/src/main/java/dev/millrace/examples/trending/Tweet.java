@@ -1,7 +1,12 @@
 package dev.millrace.examples.trending;
 
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KeyValue;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 record Tweet(@Nullable Long createdAt, String text, long likes, long replies, byte[] json) {
 
+    /** Reads tweets with their own time. */
+    static final Consumed<byte[], Tweet> FROM_JSON = Consumed.with(
+                    Serdes.ByteArray(), new TweetSerde(InstantSource.system()))
+            .withTimestampExtractor(Tweet::eventTime);
+
     private static final long POPULAR_ABOVE = 10;
 
     static Tweet of(TweetSerde.Fields fields, byte[] json) {
@@ -20,7 +30,7 @@ record Tweet(@Nullable Long createdAt, String text, long likes, long replies, by
     }
 
     /** Returns the time of the tweet, or the record's timestamp if the tweet has none. */
-    static long eventTime(ConsumerRecord<Object, Object> record, long partitionTimeMs) {
+    private static long eventTime(ConsumerRecord<Object, Object> record, long partitionTimeMs) {
         return record.value() instanceof Tweet tweet && tweet.createdAt != null ? tweet.createdAt : record.timestamp();
     }
 
@@ -28,9 +38,12 @@ record Tweet(@Nullable Long createdAt, String text, long likes, long replies, by
         return likes > POPULAR_ABOVE || replies > POPULAR_ABOVE;
     }
 
-    /** Returns the sum of likes and replies. Only those of popular tweets count. */
-    long engagement() {
-        return popular() ? likes + replies : 0;
+    /** Returns each hashtag with the sum of the tweet's likes and replies. Only those of popular tweets count. */
+    List<KeyValue<String, Long>> engagementByHashtag() {
+        Long engagement = popular() ? likes + replies : 0;
+        return hashtags().stream()
+                .map(hashtag -> KeyValue.pair(hashtag, engagement))
+                .toList();
     }
 
     /** Returns the distinct hashtags in lower case, without '#'. */

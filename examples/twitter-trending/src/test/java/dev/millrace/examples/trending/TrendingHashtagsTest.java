@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,27 +38,22 @@ class TrendingHashtagsTest {
     void comes_to_the_straight_result_over_commits_and_crashes_at_any_time(int partitions) throws IOException {
         Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
         try (var driver = new TopologyDriver(topology, Map.of(), partitions)) {
-            driver.commitWhenTold();
-            var random = new Random(partitions);
-            var in = driver.createInputTopic(
-                    "tweets", Serdes.String().serializer(), Serdes.ByteArray().serializer());
-            for (StraightComputation.Tweet tweet : expected.tweets()) {
-                // The record's own time differs from the tweet's.
-                in.pipeInput("k" + random.nextInt(20), json(tweet), random.nextInt(1000));
-                switch (random.nextInt(100)) {
-                    case 0 -> driver.crash();
-                    case 1, 2, 3 -> driver.commit();
-                    default -> {}
-                }
-            }
-            driver.commit();
-            assertThat(counts(driver)).isEqualTo(expected.hashtagCounts());
-            assertThat(trends(driver)).containsExactlyInAnyOrderElementsOf(expected.trending());
-            assertThat(popular(driver))
-                    .containsExactlyInAnyOrderElementsOf(expected.popular().stream()
-                            .map(tweet -> new String(json(tweet), StandardCharsets.UTF_8))
-                            .toList());
-            assertThat(driver.counters().droppedLate.sum()).isZero();
+            pipe(driver, expected.tweets(), new Random(partitions));
+            assertResult(driver, expected);
+        }
+    }
+
+    @Test
+    void continues_the_state_of_the_released_job() throws IOException {
+        Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
+        var random = new Random(1);
+        var tweets = new ArrayList<>(expected.tweets());
+        Collections.shuffle(tweets, random);
+        try (var driver = new TopologyDriver(ReleasedTrendingHashtags.topology(), Map.of(), 4)) {
+            pipe(driver, tweets.subList(0, tweets.size() / 2), random);
+            driver.restartWith(topology);
+            pipe(driver, tweets.subList(tweets.size() / 2, tweets.size()), random);
+            assertResult(driver, expected);
         }
     }
 
@@ -67,10 +63,24 @@ class TrendingHashtagsTest {
         try (var driver = new TopologyDriver(live)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
-            for (long timeMs : new long[] {7_200_000, 3_600_000, 0}) {
+            for (long timeMs : new long[] {7_200_000, 7_200_001, 3_600_000, 0}) {
                 in.pipeInput(null, "{\"text\":\"#a\"}", timeMs);
             }
             assertThat(counts(driver)).containsOnlyKeys("a@7200000", "a@3600000");
+        }
+    }
+
+    @Test
+    void one_live_post_with_a_wrong_time_closes_no_window() {
+        Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "bluesky")));
+        try (var driver = new TopologyDriver(live)) {
+            var in = driver.createInputTopic(
+                    "tweets", Serdes.String().serializer(), Serdes.String().serializer());
+            for (long minute : new long[] {59, 60, 110, 61, 30}) {
+                in.pipeInput(null, "{\"text\":\"#a\"}", minute * 60_000);
+            }
+
+            assertThat(counts(driver)).containsKey("a@1800000");
         }
     }
 
@@ -168,6 +178,33 @@ class TrendingHashtagsTest {
                 .build(new JobContext("t", Map.of("tweets.topic", "posts", "trending.topic", "hot")));
         assertThat(elsewhere.sourceTopics()).containsExactly("posts");
         assertThat(elsewhere.sinkTopics()).containsExactlyInAnyOrder("popular-tweets", "hashtag-counts", "hot");
+    }
+
+    /** Writes tweets with commits and crashes in between. The last ones stay uncommitted. */
+    private static void pipe(TopologyDriver driver, List<StraightComputation.Tweet> tweets, Random random) {
+        driver.commitWhenTold();
+        var in = driver.createInputTopic(
+                "tweets", Serdes.String().serializer(), Serdes.ByteArray().serializer());
+        for (StraightComputation.Tweet tweet : tweets) {
+            // The record's own time differs from the tweet's.
+            in.pipeInput("k" + random.nextInt(20), json(tweet), random.nextInt(1000));
+            switch (random.nextInt(100)) {
+                case 0 -> driver.crash();
+                case 1, 2, 3 -> driver.commit();
+                default -> {}
+            }
+        }
+    }
+
+    private static void assertResult(TopologyDriver driver, Result expected) {
+        driver.commit();
+        assertThat(counts(driver)).isEqualTo(expected.hashtagCounts());
+        assertThat(trends(driver)).containsExactlyInAnyOrderElementsOf(expected.trending());
+        assertThat(popular(driver))
+                .containsExactlyInAnyOrderElementsOf(expected.popular().stream()
+                        .map(tweet -> new String(json(tweet), StandardCharsets.UTF_8))
+                        .toList());
+        assertThat(driver.counters().droppedLate.sum()).isZero();
     }
 
     private static byte[] json(StraightComputation.Tweet tweet) {
