@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -90,8 +91,14 @@ final class Backlog {
                 : Waiting.on(
                         "read the offsets of group " + part.group(),
                         admin.listConsumerGroupOffsets(part.group()).partitionsToOffsetAndMetadata());
-        if (part.isJob()) {
-            partitions.addAll(offsets.keySet()); // A rebalance may hide some of its internal topics.
+        if (part.isJob() && description != null) {
+            // A rebalance may hide some of its partitions. A topic that a stable group lacks is one of an earlier
+            // topology.
+            boolean stable = description.groupState() == GroupState.STABLE;
+            Set<String> read = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+            offsets.keySet().stream()
+                    .filter(partition -> !stable || read.contains(partition.topic()))
+                    .forEach(partitions::add);
         }
         partitions.removeIf(partition -> !topics.names().contains(partition.topic()));
         topics.partitions().stream()
