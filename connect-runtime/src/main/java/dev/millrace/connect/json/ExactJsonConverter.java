@@ -7,6 +7,7 @@ import dev.millrace.connect.json.WrittenSchemas.Prepared;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
@@ -32,6 +33,7 @@ public final class ExactJsonConverter extends JsonConverter {
     private ValueReader reader;
     private ValueWriter writer;
     private Envelopes envelopes;
+    private SchemaHeader schemaHeader;
     private WrittenSchemas writtenSchemas;
 
     /** The schema of all records, from {@code schema.content}. Records that are read then have no envelope. */
@@ -56,6 +58,7 @@ public final class ExactJsonConverter extends JsonConverter {
         var schemaReader = new SchemaReader(quietDefaults);
         var schemaWriter = new SchemaWriter(place, config.decimalFormat(), quietDefaults);
         envelopes = new Envelopes(schemaReader, place, config.schemaCacheSize());
+        schemaHeader = new SchemaHeader(schemaReader, config.type().getName());
         writtenSchemas = new WrittenSchemas(schemasEnabled ? schemaWriter : null, config.schemaCacheSize());
         spareOutput.set(null); // Its limit of nesting depends on the settings.
         byte[] content = config.schemaContent();
@@ -95,14 +98,20 @@ public final class ExactJsonConverter extends JsonConverter {
 
     @Override
     public SchemaAndValue toConnectData(String topic, byte @Nullable [] bytes) {
+        return toConnectData(topic, null, bytes);
+    }
+
+    @Override
+    public SchemaAndValue toConnectData(String topic, @Nullable Headers headers, byte @Nullable [] bytes) {
         if (bytes == null) {
             return SchemaAndValue.NULL;
         }
         try {
             byte[] record = JsonText.toUtf8(bytes);
-            return schemasEnabled && fixedPlan == null
+            Plan plan = fixedPlan != null || headers == null ? fixedPlan : schemaHeader.planFor(headers, bytes);
+            return schemasEnabled && plan == null
                     ? readEnvelope(record)
-                    : read(JsonText.RECORDS, record, new Payload(fixedPlan, 0, record.length));
+                    : read(JsonText.RECORDS, record, new Payload(plan, 0, record.length));
         } catch (IOException e) {
             throw place.notJson(e);
         } catch (StackOverflowError e) {

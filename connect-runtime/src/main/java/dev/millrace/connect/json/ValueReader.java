@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads a JSON value as Connect's data: exactly, or with a {@link DataException} that names the field. Thread-safe. */
 final class ValueReader {
 
+    private static final String VARIABLE_SCALE_DECIMAL = "io.debezium.data.VariableScaleDecimal";
+
     private final Place place;
     private final NullDefaults defaults;
 
@@ -80,7 +82,10 @@ final class ValueReader {
                 schema.keySchema().type() == Schema.Type.STRING
                         ? object(require(json, schema, JsonToken.START_OBJECT), plan.values)
                         : pairs(require(json, schema, JsonToken.START_ARRAY), plan);
-            case STRUCT -> struct(require(json, schema, JsonToken.START_OBJECT), plan);
+            case STRUCT ->
+                json.currentToken().isNumeric() && VARIABLE_SCALE_DECIMAL.equals(schema.name())
+                        ? variableScale(Numbers.decimal(json.getText()), schema)
+                        : struct(require(json, schema, JsonToken.START_OBJECT), plan);
             case DECIMAL -> decimal(json, plan);
             case DATE -> new Date(whole(json, schema, Integer.MIN_VALUE, Integer.MAX_VALUE) * Plan.DAY_MS);
             case TIME -> new Date(whole(json, schema, 0, Plan.DAY_MS));
@@ -124,6 +129,13 @@ final class ValueReader {
             throw refuse(json, "is an empty string: write a number, or null");
         }
         return new BigDecimal(new BigInteger(unscaled), plan.scale(place, json.getParsingContext()));
+    }
+
+    /** The plain JSON of a streams job has a number for Debezium's struct. */
+    private static Struct variableScale(BigDecimal decimal, Schema schema) {
+        return new Struct(schema)
+                .put("scale", decimal.scale())
+                .put("value", decimal.unscaledValue().toByteArray());
     }
 
     private byte[] bytes(JsonParser json, Schema schema) throws IOException {

@@ -1,5 +1,6 @@
 package dev.millrace.server.run;
 
+import dev.millrace.connect.pipeline.Format;
 import dev.millrace.connect.pipeline.Pipeline;
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.server.UserError;
@@ -45,13 +46,15 @@ final class JobHost {
     private static final String REGISTRY_OF_CHECKS = "mock://check";
 
     private final String pipeline;
+    private final Format format;
     private final URLClassLoader classes;
     private final boolean finite;
 
     /** @param finite whether the run ends by itself */
-    JobHost(String pipeline, URLClassLoader classes, boolean finite) {
+    JobHost(Pipeline pipeline, URLClassLoader classes, boolean finite) {
         this.finite = finite;
-        this.pipeline = pipeline;
+        this.pipeline = pipeline.name();
+        this.format = pipeline.format();
         this.classes = classes;
     }
 
@@ -111,6 +114,9 @@ final class JobHost {
                 Topology topology = made.build(context);
                 config.putAll(JobClients.settings(brokers, config));
                 JobRegistry.addTo(config, context);
+                if (format != Format.UNSET) {
+                    config.putIfAbsent(StreamsConfig.FORMAT_CONFIG, format.text());
+                }
                 var application = new StreamsApplication(topology, config);
                 var topics = new JobTopics(topology.sourceTopics(), List.of(), topology.sinkTopics());
                 return new RunningJob(new Application(name, application, application::close), topics);

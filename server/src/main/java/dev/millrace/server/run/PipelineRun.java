@@ -125,7 +125,7 @@ public final class PipelineRun implements AutoCloseable {
         WorkerConfig worker = MillraceServer.workerConfig(config, "127.0.0.1:0");
         RunReport report;
         try (var server = new PendingServer(config)) {
-            JobHost jobHost = new JobHost(pipeline.name(), classes.ofJobs(pipeline.classPath()), untilDone);
+            JobHost jobHost = new JobHost(pipeline, classes.ofJobs(pipeline.classPath()), untilDone);
             part.jobs().forEach(jobHost::check);
             Plugins plugins = classes.plugins(worker);
             ConnectorCheck.requireValid(worker, plugins, part.connectors())

@@ -2,14 +2,11 @@ package dev.millrace.schemas.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class AvroPipelineIT {
 
-    private static final Path JOBS = Path.of("src/conformance/jobs");
     private static final Path OLDER_AVRO = Path.of("target/older-avro").toAbsolutePath();
     private static final String CONNECTORS = """
             name: shop
@@ -34,7 +30,7 @@ class AvroPipelineIT {
 
     @Test
     void jobs_of_both_kinds_use_the_runs_registry_and_the_topics_keep_their_format() throws Exception {
-        compile(List.of(), "Shout.java", "Repeat.java");
+        JobJar.compile(folder, List.of(), "Shout.java", "Repeat.java");
         String pipeline = CONNECTORS + """
                 classpath: [jobs.jar]
                 jobs:
@@ -55,7 +51,7 @@ class AvroPipelineIT {
 
     @Test
     void a_job_keeps_the_avro_that_it_brings_and_the_serde_uses_it() throws Exception {
-        compile(jars(OLDER_AVRO), "OlderAvro.java", "Buyer.java");
+        JobJar.compile(folder, JobJar.jars(OLDER_AVRO), "OlderAvro.java", "Buyer.java");
 
         run(CONNECTORS + """
                 format: avro
@@ -83,29 +79,5 @@ class AvroPipelineIT {
             }
         }
         return lines;
-    }
-
-    /** Makes {@code jobs.jar}. The job's own libraries come before the server's. */
-    private void compile(List<Path> libraries, String... sources) throws IOException {
-        String classPath = Stream.concat(libraries.stream(), jars(Program.SERVER_LIB).stream())
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
-        String classes = folder.resolve("classes").toString();
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes));
-        Stream.of(sources).forEach(source -> arguments.add(JOBS.resolve(source).toString()));
-        tool("javac", arguments.toArray(String[]::new));
-        tool("jar", "cf", folder.resolve("jobs.jar").toString(), "-C", classes, ".");
-    }
-
-    private static void tool(String name, String... arguments) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
-                .as(name)
-                .isZero();
-    }
-
-    private static List<Path> jars(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).toList();
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.millrace.streams.record.mapping;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.NearestName;
 import dev.millrace.streams.record.RecordClass;
@@ -141,9 +140,20 @@ public final class RecordMapping {
                 .at(recordClass.nameOf(component));
     }
 
+    /** Finds the annotation by its name, since a job may bring its own Jackson. */
     private static String fieldName(RecordComponent component) {
-        JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
-        return property == null || property.value().isEmpty() ? component.getName() : property.value();
+        for (Annotation annotation : component.getAccessor().getAnnotations()) {
+            if (annotation.annotationType().getName().equals("com.fasterxml.jackson.annotation.JsonProperty")) {
+                try {
+                    String name = (String)
+                            annotation.annotationType().getMethod("value").invoke(annotation);
+                    return name.isEmpty() ? component.getName() : name;
+                } catch (ReflectiveOperationException e) {
+                    throw new LinkageError("JsonProperty has no value.", e);
+                }
+            }
+        }
+        return component.getName();
     }
 
     private static boolean mayBeAbsent(RecordComponent component) {

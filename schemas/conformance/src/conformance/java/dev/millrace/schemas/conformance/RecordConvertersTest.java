@@ -1,0 +1,202 @@
+package dev.millrace.schemas.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.millrace.connect.json.ExactJsonConverter;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.converter.AvroConverter;
+import dev.millrace.streams.record.topic.Format;
+import dev.millrace.streams.record.topic.TopicFormat;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.storage.Converter;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The records of a job against the converters of a worker, in both directions. */
+class RecordConvertersTest {
+
+    private static final Map<String, String> REGISTRY = Map.of("schema.registry.url", "mock://record-converters");
+
+    record Cell<T>(T value) {}
+
+    record Row(
+            @Nullable Long id,
+            @Nullable BigDecimal price,
+            @Nullable Instant at,
+            @Nullable List<@Nullable BigDecimal> prices,
+            @Nullable Map<Integer, String> names) {}
+
+    /** The types of the CSV and JDBC sources, each with an extreme value. */
+    static Stream<Arguments> types() {
+        return Stream.of(
+                arguments(SchemaBuilder.bool(), true),
+                arguments(SchemaBuilder.int8(), Byte.MIN_VALUE),
+                arguments(SchemaBuilder.int16(), Short.MIN_VALUE),
+                arguments(SchemaBuilder.int32(), Integer.MIN_VALUE),
+                arguments(SchemaBuilder.int64(), Long.MIN_VALUE),
+                arguments(SchemaBuilder.float32(), Float.MAX_VALUE),
+                arguments(SchemaBuilder.float32(), Float.NaN),
+                arguments(SchemaBuilder.float64(), Double.MIN_VALUE),
+                arguments(SchemaBuilder.float64(), -0.0),
+                arguments(SchemaBuilder.float64(), Double.NEGATIVE_INFINITY),
+                arguments(SchemaBuilder.string(), "Größe 😀 \0\""),
+                arguments(SchemaBuilder.bytes(), new byte[] {0, -1}),
+                arguments(Decimal.builder(18), new BigDecimal("-99999999999999999999.999999999999999990")),
+                arguments(LogicalType.VARIABLE_SCALE_DECIMAL.builder(), new BigDecimal("12.50")),
+                arguments(LogicalType.CONNECT_DATE.builder(), LocalDate.of(-4712, 1, 1)),
+                arguments(LogicalType.DATE.builder(), LocalDate.of(9999, 12, 31)),
+                arguments(LogicalType.ISO_DATE.builder(), LocalDate.of(2024, 2, 29)),
+                arguments(LogicalType.CONNECT_TIME.builder(), LocalTime.parse("23:59:59.999")),
+                arguments(LogicalType.MICRO_TIME.builder(), LocalTime.parse("23:59:59.999999")),
+                arguments(LogicalType.NANO_TIME.builder(), LocalTime.MAX),
+                arguments(LogicalType.ISO_TIME.builder(), LocalTime.NOON),
+                arguments(LogicalType.ZONED_TIME.builder(), OffsetTime.parse("10:00+05:45")),
+                arguments(LogicalType.CONNECT_TIMESTAMP.builder(), Instant.ofEpochMilli(-1)),
+                arguments(LogicalType.MICRO_TIMESTAMP.builder(), Instant.parse("+200000-01-01T00:00:00.000001Z")),
+                arguments(LogicalType.NANO_TIMESTAMP.builder(), Instant.EPOCH.minusNanos(1)),
+                arguments(LogicalType.ZONED_TIMESTAMP.builder(), Instant.parse("0001-01-01T00:00:00.123456789Z")),
+                arguments(
+                        LogicalType.MICRO_TIMESTAMP.builder().version(1),
+                        LocalDateTime.parse("2024-03-31T02:30:00.000001")),
+                arguments(LogicalType.ISO_TIMESTAMP.builder(), LocalDateTime.parse("2024-03-31T02:30")),
+                arguments(LogicalType.MICRO_DURATION.builder(), Duration.parse("-PT838H59M59.000001S")),
+                arguments(LogicalType.UUID.builder(), new UUID(-1, 1)),
+                arguments(LogicalType.JSON.builder(), "{\"a\": 1.0}"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("types")
+    void a_job_reads_the_value_that_a_converter_writes(SchemaBuilder type, Object value) throws ValueException {
+        Schema schema = type.build();
+        for (Format format : List.of(Format.CONNECT_JSON, Format.AVRO)) {
+            byte[] bytes = converter(format).fromConnectData("in", schema, ConnectValues.toConnect(schema, value));
+            assertThat(read(value.getClass(), bytes)).as(format.name()).isEqualTo(value);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("types")
+    void a_converter_reads_the_value_that_a_job_writes(SchemaBuilder type, Object value) throws ValueException {
+        Schema wanted = type.build();
+        for (Format format : Format.values()) {
+            var cell = (Struct) throughConverter(format, new Cell<>(value)).value();
+            Object read = ConnectValues.toJava(cell.schema().field("value").schema(), cell.get("value"));
+            assertThat(ConnectValues.toConnect(wanted, read))
+                    .as(format.name())
+                    .isEqualTo(ConnectValues.toConnect(wanted, value));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_job_reads_the_nulls_lists_and_maps_of_a_struct(Format format) {
+        Schema price = Decimal.builder(2).optional().build();
+        Schema schema = SchemaBuilder.struct()
+                .field("ID", Schema.OPTIONAL_INT32_SCHEMA)
+                .field("un read", LogicalType.MICRO_TIME.builder().optional().build())
+                .field("price", price)
+                .field("at", LogicalType.CONNECT_TIMESTAMP.builder().optional().build())
+                .field("prices", SchemaBuilder.array(price).optional().build())
+                .field(
+                        "names",
+                        SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.STRING_SCHEMA)
+                                .optional()
+                                .build())
+                .build();
+        List<@Nullable BigDecimal> prices = Arrays.asList(new BigDecimal("1.50"), null);
+        Struct full = new Struct(schema)
+                .put("ID", 1)
+                .put("un read", -1L)
+                .put("price", prices.get(0))
+                .put("prices", prices);
+        // Plain JSON has an array for such a map, which only a schema tells from a list.
+        Map<Integer, String> names = format == Format.JSON ? null : Map.of(1, "a");
+        Converter converter = converter(format);
+
+        assertThat(read(Row.class, converter.fromConnectData("rows", schema, full.put("names", names))))
+                .isEqualTo(new Row(1L, prices.get(0), null, prices, names));
+        assertThat(read(Row.class, converter.fromConnectData("rows", schema, new Struct(schema))))
+                .isEqualTo(new Row(null, null, null, null, null));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_record_returns_from_a_sink_to_a_job(Format format) {
+        List<@Nullable BigDecimal> prices = Arrays.asList(new BigDecimal("1.50"), null, new BigDecimal("0.001"));
+        for (Row row : List.of(
+                new Row(1L, BigDecimal.TEN, Instant.EPOCH, prices, Map.of(1, "a")),
+                new Row(null, null, null, null, null))) {
+            SchemaAndValue read = throughConverter(format, row);
+            assertThat(read.schema().field("price").schema().name())
+                    .isEqualTo(LogicalType.VARIABLE_SCALE_DECIMAL.schemaName());
+            assertThat(read(Row.class, converter(format).fromConnectData("again", read.schema(), read.value())))
+                    .isEqualTo(row);
+        }
+    }
+
+    @Test
+    void the_converter_ignores_the_schema_header_of_another_value() {
+        var headers = new RecordHeaders();
+        new TopicFormat(Format.JSON, Map.of())
+                .serde(Object.class, false)
+                .serializer()
+                .serialize("out", headers, new Cell<>(1));
+
+        assertThat(converter(Format.JSON)
+                        .toConnectData("out", headers, "{\"other\":true}".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new SchemaAndValue(null, Map.of("other", true)));
+    }
+
+    private static SchemaAndValue throughConverter(Format format, Object value) {
+        var headers = new RecordHeaders();
+        byte[] bytes = new TopicFormat(format, REGISTRY)
+                .serde(Object.class, false)
+                .serializer()
+                .serialize("out", headers, value);
+        return converter(format).toConnectData("out", headers, bytes);
+    }
+
+    private static <T> T read(Class<T> type, byte[] bytes) {
+        return new TopicFormat(Format.CONNECT_JSON, REGISTRY)
+                .serde(type, false)
+                .deserializer()
+                .deserialize("in", bytes);
+    }
+
+    private static Converter converter(Format format) {
+        Converter converter = format == Format.AVRO ? new AvroConverter() : new ExactJsonConverter();
+        converter.configure(
+                switch (format) {
+                    case AVRO -> REGISTRY;
+                    case JSON -> Map.of("schemas.enable", "false", "decimal.format", "NUMERIC");
+                    case CONNECT_JSON -> Map.of();
+                },
+                false);
+        return converter;
+    }
+}
