@@ -43,6 +43,7 @@ final class RocksStorage implements TableStorage {
     private final Path incoming;
     private final Set<Scan> scans = new HashSet<>();
     private byte[] deletedBelow = KeyRange.ALL.from();
+    private boolean lastWasAbsent;
 
     RocksStorage(Path folder, RocksOptions shared) {
         this.shared = shared;
@@ -72,7 +73,10 @@ final class RocksStorage implements TableStorage {
     private byte @Nullable [] read(byte[] key) {
         try {
             // For an absent key, get() throws and catches a C++ exception, which takes longer than the look-up.
-            return database.keyMayExist(key, null) ? database.get(key) : null;
+            // For a present key, asking first doubles the work. The last look-up predicts the next.
+            byte[] value = lastWasAbsent && !database.keyMayExist(key, null) ? null : database.get(key);
+            lastWasAbsent = value == null;
+            return value;
         } catch (RocksDBException e) {
             throw failure(e);
         }
