@@ -36,6 +36,7 @@ class ArchitectureTest {
             ROOT + ".operator.window",
             ROOT + ".operator.table",
             ROOT + ".operator.stream",
+            ROOT + ".operator.processor",
             ROOT + ".operator",
             ROOT + ".state",
             ROOT + ".evolution",
@@ -49,6 +50,7 @@ class ArchitectureTest {
             ROOT + ".record",
             ROOT + ".serde",
             ROOT + ".kstream",
+            ROOT + ".processor",
             ROOT + ".errors",
             ROOT + ".purity");
 

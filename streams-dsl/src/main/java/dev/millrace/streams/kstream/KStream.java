@@ -1,5 +1,7 @@
 package dev.millrace.streams.kstream;
 
+import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
+import dev.millrace.streams.processor.ProcessorSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,4 +206,30 @@ public interface KStream<K, V> {
             KTable<K, VT> table,
             ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
             Joined<K, V> joined);
+
+    /**
+     * Runs a processor of the program for each record. Keys may change. The stream is not repartitioned before the processor: if it needs all records
+     * of a changed key, call {@link #repartition()} first.
+     *
+     * @param stores the processor's stores and timers, such as {@code Materialized.as("balances")}. A later processor that names the same store
+     *     shares it
+     */
+    default <KR, VR> KStream<KR, VR> process(
+            ProcessorSupplier<? super K, ? super V, KR, VR> supplier, StoreDeclaration... stores) {
+        return process(supplier, null, stores);
+    }
+
+    <KR, VR> KStream<KR, VR> process(
+            ProcessorSupplier<? super K, ? super V, KR, VR> supplier, @Nullable Named named, StoreDeclaration... stores);
+
+    /** Runs a processor as {@link #process} does, and keeps the keys and the partitioning. */
+    default <VR> KStream<K, VR> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, VR> supplier, StoreDeclaration... stores) {
+        return processValues(supplier, null, stores);
+    }
+
+    <VR> KStream<K, VR> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, VR> supplier,
+            @Nullable Named named,
+            StoreDeclaration... stores);
 }

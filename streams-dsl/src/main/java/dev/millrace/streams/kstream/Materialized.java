@@ -21,7 +21,7 @@ public record Materialized<K, V>(
         @Nullable Serde<V> valueSerde,
         boolean logged,
         Map<String, String> topicConfig,
-        boolean cached) {
+        boolean cached) implements StoreDeclaration {
 
     public Materialized {
         TopologyNames.check(storeName);

@@ -67,7 +67,7 @@ public final class EventClock {
     public boolean onIdle(Idleness idleness, long lastEndMs) {
         long wantedMs = idleness.isEndOfInput()
                 ? lastEndMs
-                : Math.min(lastEndMs, Math.max(idleness.wallClockMs(), timeMs.get() + idleness.durationMs()) - graceMs);
+                : Math.min(lastEndMs, idleness.eventTimeMs(timeMs.get()) - graceMs);
         if (wantedMs <= Math.max(closeTimeMs(), UNKNOWN)) {
             return false;
         }

@@ -13,4 +13,9 @@ public record Idleness(long wallClockMs, long durationMs) {
     public boolean isEndOfInput() {
         return equals(END_OF_INPUT);
     }
+
+    /** Returns how far an event time is taken to have moved: to the wall clock, or at its speed if it is ahead of it. */
+    public long eventTimeMs(long lastMs) {
+        return isEndOfInput() ? Long.MAX_VALUE : Math.max(wallClockMs, lastMs + durationMs);
+    }
 }

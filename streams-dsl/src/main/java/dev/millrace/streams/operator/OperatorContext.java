@@ -18,4 +18,13 @@ public interface OperatorContext {
     void processingFailed(String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause);
 
     long wallClockMs();
+
+    /** Returns the origin of the record that is being processed. */
+    Origin origin();
+
+    /** Sets the origin of the records that follow. The caller sets the earlier one again when it has forwarded them. */
+    void setOrigin(Origin origin);
+
+    /** Makes a commit due. */
+    void requestCommit();
 }

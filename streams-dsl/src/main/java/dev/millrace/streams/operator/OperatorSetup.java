@@ -56,4 +56,10 @@ public interface OperatorSetup {
      * @param initial the value until the first commit
      */
     CommittedLong committedLong(StoreSpec store, char tag, long initial);
+
+    /** Returns a store that an earlier operator of the task has opened. */
+    RestorableStore store(PlanNode owner, String name);
+
+    /** Returns the task's stream time and punctuations. Only a task whose operators ask for them keeps them. */
+    TaskTime taskTime();
 }

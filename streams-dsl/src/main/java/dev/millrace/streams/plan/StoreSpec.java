@@ -57,4 +57,9 @@ public record StoreSpec(
                 materialized.topicConfig(),
                 materialized.cached());
     }
+
+    /** Defines a store whose keys each have a deadline. */
+    public static StoreSpec ofDeadlines(String name, @Nullable Serde<?> keySerde, String layout) {
+        return new StoreSpec(name, keySerde, null, null, true, Map.of(), true, layout);
+    }
 }

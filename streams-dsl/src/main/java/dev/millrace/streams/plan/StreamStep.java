@@ -1,5 +1,7 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.processor.ProcessorSupplier;
+import java.util.stream.Stream;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
@@ -34,4 +36,30 @@ public sealed interface StreamStep extends Step {
     record Peek(ForeachAction<Object, Object> action) implements StreamStep {}
 
     record Foreach(ForeachAction<Object, Object> action) implements StreamStep {}
+
+    /**
+     * Runs a processor of the program.
+     *
+     * @param sharedStores the stores of earlier processors, by name, with their nodes
+     */
+    record RunProcessor(
+            ProcessorSupplier<Object, Object, Object, Object> supplier,
+            List<StoreSpec> ownStores,
+            java.util.Map<String, PlanNode> sharedStores,
+            List<TimerSpec> timers)
+            implements StreamStep {
+
+        @Override
+        public List<StoreSpec> stores() {
+            return Stream.concat(ownStores.stream(), timers.stream().map(TimerSpec::store)).toList();
+        }
+
+        @Override
+        public List<PlanNode> lookups() {
+            return sharedStores.values().stream().distinct().toList();
+        }
+    }
+
+    /** A processor's store of timers. */
+    record TimerSpec(StoreSpec store, boolean wallClock) {}
 }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,13 @@ final class ChainSource implements TaskGraph.Source {
     @Override
     public void process(ConsumerRecord<byte[], byte[]> record, long timestampMs) {
         context.at(record);
+        TaskTime time = context.time;
+        if (time == null) {
+            source.process(key, value, timestampMs);
+            return;
+        }
+        time.streamTime().observe(timestampMs);
         source.process(key, value, timestampMs);
+        time.onStreamTime().runDue(time.streamTime().timeMs());
     }
 }

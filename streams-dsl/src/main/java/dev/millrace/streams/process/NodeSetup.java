@@ -1,5 +1,7 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Punctuations;
+import dev.millrace.streams.operator.TaskTime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
@@ -50,9 +52,12 @@ final class NodeSetup implements OperatorSetup {
 
     /** The options that set the serdes of a repartition topic. */
     private static final String REGROUPING = "Grouped or Repartitioned";
+    /** Identifies the task's own clock among those of its stores. */
+    private static final String STREAM_TIME = "stream time";
 
     final List<TaskStore> taskStores = new ArrayList<>();
     final Map<String, RestorableStore> changelogs = new HashMap<>();
+    final Map<String, RestorableStore> storesByName = new HashMap<>();
 
     private final PlanNode node;
     private final TaskContext context;
@@ -213,6 +218,7 @@ final class NodeSetup implements OperatorSetup {
                         context.collector.send(changelog, partition, key, value, timestampMs, null)
                 : ChangelogWriter.NONE;
         S store = factory.apply(new StoreSetup(spec, serdes(spec), changelog, writer, tables));
+        storesByName.put(spec.name(), store);
         if (spec.logged()) {
             changelogs.put(changelog, store);
         }
@@ -244,6 +250,20 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public CommittedLong committedLong(StoreSpec store, char tag, long initial) {
         return numbers.open(topics.changelog(store), tag, initial);
+    }
+
+    @Override
+    public RestorableStore store(PlanNode owner, String name) {
+        return requireNonNull(setupOf(owner).storesByName.get(name));
+    }
+
+    @Override
+    public TaskTime taskTime() {
+        if (context.time == null) {
+            EventClock streamTime = numbers.openClock(STREAM_TIME, 0, topics.plan().time());
+            context.time = new TaskTime(streamTime, new Punctuations(), new Punctuations());
+        }
+        return context.time;
     }
 
     private NodeSetup setupOf(PlanNode other) {

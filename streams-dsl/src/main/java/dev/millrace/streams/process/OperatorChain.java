@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.plan.InternalTopics;
@@ -49,6 +50,14 @@ final class OperatorChain implements TaskGraph {
         return nodes.values().stream().flatMap(node -> node.taskStores.stream()).toList();
     }
 
+    List<ProcessorStore> processorStores() {
+        return nodes.values().stream()
+                .flatMap(node -> node.storesByName.values().stream())
+                .filter(ProcessorStore.class::isInstance)
+                .map(ProcessorStore.class::cast)
+                .toList();
+    }
+
     @Override
     public @Nullable Source source(String topic) {
         SourceOperator source = sources.get(topic);
@@ -65,6 +74,13 @@ final class OperatorChain implements TaskGraph {
     @Override
     public void start() {
         operators.forEach(Operator::start);
+    }
+
+    @Override
+    public void beforeStep() {
+        if (context.time != null) {
+            context.time.onWallClock().runDue(context.wallClockMs());
+        }
     }
 
     @Override
@@ -90,7 +106,13 @@ final class OperatorChain implements TaskGraph {
             }
         }
         operators.forEach(Operator::expire);
+        context.commitRequested = false;
         return true;
+    }
+
+    @Override
+    public boolean commitRequested() {
+        return context.commitRequested;
     }
 
     @Override

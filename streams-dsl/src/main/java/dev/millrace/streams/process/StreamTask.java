@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -170,6 +171,11 @@ public final class StreamTask {
     /** Returns the stores of this library's own operators. */
     public List<TaskStore> stores() {
         return graph instanceof OperatorChain chain ? chain.stores() : List.of();
+    }
+
+    /** Returns the stores of the program's processors. */
+    public List<ProcessorStore> processorStores() {
+        return graph instanceof OperatorChain chain ? chain.processorStores() : List.of();
     }
 
     /** Returns the stores that are restored from a changelog. */

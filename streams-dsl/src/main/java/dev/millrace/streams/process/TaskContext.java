@@ -1,5 +1,7 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorContext;
@@ -33,6 +35,13 @@ final class TaskContext implements OperatorContext {
     private final FailurePolicy policy;
     private final InstantSource wallClock;
     private @Nullable ConsumerRecord<byte[], byte[]> record;
+    private @Nullable Headers headers;
+
+    /** Null in a task without processors. */
+    @Nullable
+    TaskTime time;
+
+    boolean commitRequested;
 
     TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
         this.taskId = taskId;
@@ -44,21 +53,34 @@ final class TaskContext implements OperatorContext {
 
     void at(ConsumerRecord<byte[], byte[]> current) {
         record = current;
+        headers = current.headers();
     }
 
     /** Marks that no record is current, because stores are being flushed. */
     void betweenRecords() {
-        record = null;
+        setOrigin(Origin.NONE);
+    }
+
+    @Override
+    public Origin origin() {
+        return new Origin(record, headers);
+    }
+
+    @Override
+    public void setOrigin(Origin origin) {
+        record = origin.record();
+        headers = origin.headers();
+    }
+
+    @Override
+    public void requestCommit() {
+        commitRequested = true;
     }
 
     /** Returns the headers of the current record, or null. */
     @Nullable
     Headers headers() {
-        ConsumerRecord<byte[], byte[]> current = record;
-        if (current == null || !current.headers().iterator().hasNext()) {
-            return null;
-        }
-        return current.headers();
+        return headers == null || !headers.iterator().hasNext() ? null : headers;
     }
 
     /** Sends a record of a sink. Only these may be left out: a refused change of a store or dead letter fails the task. */
@@ -192,7 +214,7 @@ final class TaskContext implements OperatorContext {
 
     private String failure(String what, @Nullable ConsumerRecord<byte[], byte[]> origin, Exception cause) {
         String position = origin == null
-                ? "task=" + taskId + " while its stores were flushed"
+                ? "task=" + taskId + " between its input records"
                 : "topic=" + origin.topic() + " partition=" + origin.partition() + " offset=" + origin.offset();
         return what + ", " + position + ": " + cause;
     }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.processor.ProcessorSupplier;
 import dev.millrace.streams.kstream.Aggregator;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.Initializer;
@@ -44,6 +45,10 @@ final class Erased {
 
     static Comparator<Object> comparator(Comparator<?> comparator) {
         return (Comparator<Object>) comparator;
+    }
+
+    static ProcessorSupplier<Object, Object, Object, Object> supplier(ProcessorSupplier<?, ?, ?, ?> supplier) {
+        return (ProcessorSupplier<Object, Object, Object, Object>) supplier;
     }
 
     static ForeachAction<Object, Object> action(ForeachAction<?, ?> action) {

@@ -1,5 +1,8 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
+import dev.millrace.streams.processor.ProcessorSupplier;
+import dev.millrace.streams.kstream.StoreDeclaration;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
@@ -181,6 +184,20 @@ class StreamStage<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
             Joined<K, V> joined) {
         return StreamTableJoin.add(this, TableStage.of(table, graph), joiner, joined, true);
+    }
+
+    @Override
+    public <KR, VR> KStream<KR, VR> process(
+            ProcessorSupplier<? super K, ? super V, KR, VR> supplier, @Nullable Named named, StoreDeclaration... stores) {
+        return Processors.process(this, supplier, named, stores);
+    }
+
+    @Override
+    public <VR> KStream<K, VR> processValues(
+            FixedKeyProcessorSupplier<? super K, ? super V, VR> supplier,
+            @Nullable Named named,
+            StoreDeclaration... stores) {
+        return Processors.processValues(this, supplier, named, stores);
     }
 
     private PlanNode add(String prefix, @Nullable Named named, Step step) {

@@ -117,6 +117,12 @@ public final class TopologyGraph {
         return node;
     }
 
+    /** Returns the node that writes a store, or null. */
+    @Nullable
+    PlanNode ownerOf(String store) {
+        return stores.get(store);
+    }
+
     String nextName(String prefix) {
         String number = Integer.toString(nextNumber++);
         return prefix + "0".repeat(10 - number.length()) + number;

@@ -1,5 +1,6 @@
 package dev.millrace.streams.state;
 
+import java.util.Objects;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Window;
@@ -32,6 +33,27 @@ public final class StoreView {
                             all.add(KeyValue.pair((K) part.key(entry), (V) value));
                         }
                     });
+                }
+                return all;
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked")
+    public static <K, V> ReadOnlyKeyValueStore<K, V> ofProcessor(List<ProcessorStore> parts) {
+        return new ReadOnlyKeyValueStore<>() {
+            @Override
+            public @Nullable V get(K key) {
+                return (V) parts.stream().map(part -> part.get(key)).filter(Objects::nonNull).findFirst().orElse(null);
+            }
+
+            @Override
+            public List<KeyValue<K, V>> all() {
+                var all = new ArrayList<KeyValue<K, V>>();
+                for (ProcessorStore part : parts) {
+                    try (KeyValueIterator<Object, Object> rows = part.all()) {
+                        rows.forEachRemaining(row -> all.add((KeyValue<K, V>) row));
+                    }
                 }
                 return all;
             }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.testing;
 
+import dev.millrace.streams.state.ProcessorStore;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
@@ -171,7 +172,11 @@ public final class TopologyDriver implements AutoCloseable {
     }
 
     public <K, V> ReadOnlyKeyValueStore<K, V> getKeyValueStore(String name) {
-        return StoreView.keyValue(parts(name));
+        List<ProcessorStore> ofProcessor = tasks.stream()
+                .flatMap(task -> task.task().processorStores().stream())
+                .filter(store -> store.name().equals(name))
+                .toList();
+        return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : StoreView.ofProcessor(ofProcessor);
     }
 
     public <K, V> ReadOnlyWindowStore<K, V> getWindowStore(String name) {

@@ -1,4 +1,5 @@
 package dev.millrace.streams.differential;
+import org.apache.kafka.streams.processor.ConnectedStoreProvider;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -21,6 +22,9 @@ record Bridge(Object target, Class<?> targetType) implements InvocationHandler {
 
     @Override
     public Object invoke(Object proxy, Method called, Object[] given) throws Throwable {
+        if (called.getDeclaringClass() == ConnectedStoreProvider.class) {
+            return InvocationHandler.invokeDefault(proxy, called, given);
+        }
         Object[] arguments = given == null ? new Object[0] : given.clone();
         Method method = counterpart(called, arguments);
         boolean intoKafka = targetType.getName().startsWith("org.apache.");

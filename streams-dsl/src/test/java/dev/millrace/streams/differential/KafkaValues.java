@@ -44,7 +44,7 @@ final class KafkaValues {
             return org.apache.kafka.streams.kstream.Joined.with(
                     options.keySerde(), options.valueSerde(), null, options.name());
         }
-        return WindowOperations.toKafka(value);
+        return WindowOperations.toKafka(ProcessorOperations.toKafka(value));
     }
 
     static Object fromKafka(Object value) {
@@ -53,7 +53,7 @@ final class KafkaValues {
                     windowed.key(),
                     new Window(windowed.window().start(), windowed.window().end()));
         }
-        return value;
+        return ProcessorOperations.fromKafka(value);
     }
 
     /** Returns a stream of either library as one of this library. */

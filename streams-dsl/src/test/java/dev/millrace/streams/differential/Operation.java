@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record Operation(String name, boolean isTable, Function<RandomTopology, Object> build) {
 
     static final List<Operation> ALL = Stream.of(
-                    StreamOperations.all(),
+                    StreamOperations.all(), ProcessorOperations.all(),
                     TableOperations.all(),
                     WindowOperations.all(),
                     JoinOperations.all(),

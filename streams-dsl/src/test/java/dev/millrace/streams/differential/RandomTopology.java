@@ -20,12 +20,14 @@ final class RandomTopology {
     final Sources sources;
     final List<String> topics = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
+    private final int depth;
     private int depthLeft;
     private int names;
 
     RandomTopology(Sources sources, Operation root, int depth, long seed) {
         this.sources = sources;
         this.random = new Random(seed);
+        this.depth = depth;
         this.depthLeft = depth;
         KStream<String, Integer> result =
                 root.isTable() ? this.<KTable<String, Integer>>apply(root).toStream() : apply(root);
@@ -41,6 +43,11 @@ final class RandomTopology {
             return apply(choose(true));
         }
         return random.nextBoolean() ? sources.table(topic()) : sources.table(topic(), Materialized.as(name()));
+    }
+
+    /** Returns whether the operation that is being built is the root of the tree. */
+    boolean atRoot() {
+        return depthLeft == depth - 1;
     }
 
     /** Returns the name of a new input topic. */

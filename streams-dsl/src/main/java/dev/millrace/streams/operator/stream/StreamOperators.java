@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.stream;
 
+import dev.millrace.streams.operator.processor.ProcessOperator;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.StreamStep;
@@ -28,6 +29,8 @@ public final class StreamOperators {
             return new PeekOperator(setup, peek.action());
         } else if (step instanceof StreamStep.Foreach foreach) {
             return new PeekOperator(setup, foreach.action());
+        } else if (step instanceof StreamStep.RunProcessor process) {
+            return new ProcessOperator(setup, process);
         } else if (step instanceof StreamStep.DropNullKeys) {
             return new NullKeyGuard(setup);
         } else if (step instanceof StreamStep.PassThrough) {

@@ -1,9 +1,13 @@
 package dev.millrace.streams.kafka.node;
+import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 
+import dev.millrace.streams.operator.Punctuations;
+import dev.millrace.streams.operator.Punctuations.Schedule;
 import dev.millrace.streams.process.TaskSetup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.header.Headers;
@@ -45,10 +49,12 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
     boolean commitRequested;
 
     private final TaskStores stores;
+    private final ProcessingExceptionHandler punctuationHandler;
 
-    NodeContext(TaskId id, NodeEnvironment environment, TaskSetup setup, TaskStores stores) {
+    NodeContext(TaskId id, NodeEnvironment environment, TaskSetup setup, TaskStores stores, ProcessingExceptionHandler punctuationHandler) {
         super(id, environment.topology().config(), environment.metrics(), environment.cache());
         this.stores = stores;
+        this.punctuationHandler = punctuationHandler;
         this.dropped = TaskMetrics.droppedRecordsSensor(Thread.currentThread().getName(), id.toString(), metrics());
         this.lateness = TaskMetrics.recordLatenessSensor(Thread.currentThread().getName(), id.toString(), metrics());
         this.output =
@@ -164,35 +170,27 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
 
     @Override
     public Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback) {
-        long intervalMs = intervalMs(interval);
-        long firstMs = type == PunctuationType.STREAM_TIME ? 0 : currentSystemTimeMs() + intervalMs;
-        return add(type, new Punctuations.Schedule(requireNode(), callback, firstMs, intervalMs));
+        LongConsumer action = action(callback);
+        return add(
+                type,
+                type == PunctuationType.STREAM_TIME
+                        ? Schedule.onStreamTime(interval, action)
+                        : Schedule.onWallClock(interval, currentSystemTimeMs(), action));
     }
 
     @Override
     public Cancellable schedule(Instant start, Duration interval, PunctuationType type, Punctuator callback) {
-        if (start.isBefore(Instant.EPOCH)) {
-            throw new IllegalArgumentException("A punctuator starts at " + start + ": choose a time from 1970 on.");
-        }
-        var schedule = new Punctuations.Schedule(requireNode(), callback, start.toEpochMilli(), intervalMs(interval));
         long nowMs = type == PunctuationType.STREAM_TIME ? streamTimeMs : currentSystemTimeMs();
-        if (start.toEpochMilli() < nowMs) {
-            schedule.advancePast(nowMs);
-        }
-        return add(type, schedule);
+        return add(type, Schedule.from(start, interval, nowMs, action(callback)));
     }
 
-    private Cancellable add(PunctuationType type, Punctuations.Schedule schedule) {
+    private Cancellable add(PunctuationType type, Schedule schedule) {
         (type == PunctuationType.STREAM_TIME ? onStreamTime : onWallClock).add(schedule);
-        return schedule;
+        return schedule::cancel;
     }
 
-    private static long intervalMs(Duration interval) {
-        if (interval.toMillis() < 1) {
-            throw new IllegalArgumentException(
-                    "A punctuator's interval is " + interval + ": choose 1 millisecond or more.");
-        }
-        return interval.toMillis();
+    private LongConsumer action(Punctuator callback) {
+        return new NodePunctuation(this, requireNode(), callback, punctuationHandler);
     }
 
     @Override

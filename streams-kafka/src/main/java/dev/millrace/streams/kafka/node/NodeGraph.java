@@ -7,12 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.TopologyConfig;
-import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
-import org.apache.kafka.streams.errors.TaskMigratedException;
-import org.apache.kafka.streams.errors.internals.FailedProcessingException;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.internals.ProcessorNode;
@@ -30,7 +26,6 @@ public final class NodeGraph implements TaskGraph {
     private final TaskStores stores;
     private final NodeContext context;
     private final List<ProcessorNode<?, ?, ?, ?>> started = new ArrayList<>();
-    private final ObjLongConsumer<Punctuations.Schedule> punctuate = this::punctuate;
     private final String thread = Thread.currentThread().getName();
 
     private NodeGraph(NodeEnvironment environment, ProcessorTopology nodes, TaskSetup setup, boolean ownsGlobalStores) {
@@ -42,7 +37,7 @@ public final class NodeGraph implements TaskGraph {
         if (!ownsGlobalStores) {
             stores.moveTo(setup.tables());
         }
-        this.context = new NodeContext(id, environment, setup, stores);
+        this.context = new NodeContext(id, environment, setup, stores, config.processingExceptionHandler);
     }
 
     /** Opens the stores of newly built nodes: those of a sub-topology, or of the whole topology. */
@@ -80,8 +75,7 @@ public final class NodeGraph implements TaskGraph {
         SourceNode<?, ?> node = nodes.source(environment.topology().topics().sourceName(topic));
         return node == null
                 ? null
-                : new NodeSource(
-                        node, context, config, () -> context.onStreamTime.runDue(context.streamTimeMs, punctuate));
+                : new NodeSource(node, context, config, () -> context.onStreamTime.runDue(context.streamTimeMs));
     }
 
     @Override
@@ -111,7 +105,7 @@ public final class NodeGraph implements TaskGraph {
     @Override
     public void beforeStep() {
         context.setSystemTimeMs(environment.clock().millis());
-        context.onWallClock.runDue(context.currentSystemTimeMs(), punctuate);
+        context.onWallClock.runDue(context.currentSystemTimeMs());
     }
 
     @Override
@@ -120,33 +114,6 @@ public final class NodeGraph implements TaskGraph {
             stores.nativeSteps.maybeDrainAll(nowMs);
         } catch (RuntimeException e) {
             throw Failures.toEngine(e, context.taskId(), "writing its aggregates");
-        }
-    }
-
-    private void punctuate(Punctuations.Schedule schedule, long timeMs) {
-        context.enter(schedule.node, timeMs);
-        try {
-            punctuateWithHandler(schedule, timeMs);
-        } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "punctuating " + schedule.node.name());
-        } finally {
-            context.setCurrentNode(null);
-        }
-    }
-
-    private void punctuateWithHandler(Punctuations.Schedule schedule, long timeMs) {
-        try {
-            schedule.punctuator.punctuate(timeMs);
-        } catch (FailedProcessingException | TaskMigratedException e) {
-            throw e;
-        } catch (Exception e) {
-            var response =
-                    config.processingExceptionHandler.handleError(context.errorContext(schedule.node.name()), null, e);
-            response.deadLetterQueueRecords().forEach(context.output::sendDeadLetter);
-            if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
-                throw new FailedProcessingException(schedule.node.name(), e);
-            }
-            context.dropped.record();
         }
     }
 

@@ -1,0 +1,16 @@
+package dev.millrace.streams.operator;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input record that a result stems from. A failure names its position, and buries it in the dead letter topic.
+ *
+ * @param record null for a result that no single record has caused
+ * @param headers those that a sink writes with the result
+ */
+public record Origin(@Nullable ConsumerRecord<byte[], byte[]> record, @Nullable Headers headers) {
+
+    public static final Origin NONE = new Origin(null, null);
+}

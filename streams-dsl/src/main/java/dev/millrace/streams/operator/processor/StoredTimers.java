@@ -1,0 +1,87 @@
+package dev.millrace.streams.operator.processor;
+
+import java.util.Arrays;
+import dev.millrace.streams.state.DeadlineStore;
+import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.processor.TimerCallback;
+import dev.millrace.streams.processor.TimerStore;
+import static java.util.Objects.requireNonNull;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import dev.millrace.streams.state.DeadlineStore.Deadline;
+
+/** Implements one store of timers. */
+final class StoredTimers implements TimerStore<Object> {
+
+    final DeadlineStore deadlines;
+
+    private final String name;
+    private final LongSupplier timestampMs;
+    private @Nullable TimerCallback<Object> callback;
+    private @Nullable Deadline firing;
+
+    /** Opens the store. The supplier gives the timestamps of the changelog's records. */
+    StoredTimers(OperatorSetup setup, StoreSpec spec, LongSupplier timestampMs) {
+        this.name = spec.name();
+        this.deadlines = setup.openStore(spec, DeadlineStore::new);
+        this.timestampMs = timestampMs;
+    }
+
+    void setCallback(TimerCallback<Object> given) {
+        callback = given;
+    }
+
+    boolean hasCallback() {
+        return callback != null;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void set(Object key, long timeMs) {
+        byte[] bytes = keyBytes(key);
+        if (timeMs < 0) {
+            throw new IllegalArgumentException("A timer of '" + name + "' is set to " + timeMs + ": choose 0 or more.");
+        }
+        if (firing != null && timeMs <= firing.timeMs() && Arrays.equals(bytes, firing.key())) {
+            throw new IllegalArgumentException("A timer of '" + name + "' that fires for " + firing.timeMs()
+                    + " is set again to " + timeMs + ", so it would fire without end: choose a later time.");
+        }
+        deadlines.put(bytes, timeMs, DeadlineStore.NO_PAYLOAD, timestampMs.getAsLong());
+    }
+
+    @Override
+    public OptionalLong get(Object key) {
+        DeadlineStore.Entry entry = deadlines.get(keyBytes(key));
+        return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.deadlineMs());
+    }
+
+    @Override
+    public void cancel(Object key) {
+        deadlines.remove(keyBytes(key), timestampMs.getAsLong());
+    }
+
+    /** Deletes the earliest timer and runs the callback. */
+    void fireFirst() {
+        Deadline timer = requireNonNull(deadlines.first());
+        deadlines.remove(timer.key(), timestampMs.getAsLong());
+        firing = timer;
+        try {
+            requireNonNull(callback).onTimer(deadlines.readKey(timer.key()), timer.timeMs());
+        } finally {
+            firing = null;
+        }
+    }
+
+    private byte[] keyBytes(@Nullable Object key) {
+        if (key == null) {
+            throw new NullPointerException("Timers '" + name + "' were given a null key: skip records without a key.");
+        }
+        return deadlines.keyBytes(key);
+    }
+}

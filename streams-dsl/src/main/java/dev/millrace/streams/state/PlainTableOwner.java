@@ -1,0 +1,19 @@
+package dev.millrace.streams.state;
+
+
+/** The owner of a table that holds all of its store's state. */
+record PlainTableOwner(String name, String layout) implements TableOwner {
+
+    static ByteTable open(StoreSetup setup, String layout) {
+        return setup.tables()
+                .open(setup.spec().logged() ? setup.topic() : null, new PlainTableOwner(setup.spec().name(), layout));
+    }
+
+    @Override
+    public void onResume(byte[] attributes) {}
+
+    @Override
+    public byte[] prepareCheckpoint() {
+        return new byte[0];
+    }
+}
