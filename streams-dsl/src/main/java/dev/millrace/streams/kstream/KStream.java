@@ -208,6 +208,59 @@ public interface KStream<K, V> {
             Joined<K, V> joined);
 
     /**
+     * Joins each record with the records of the other stream that have its key and lie in its window. A result has the later of the two timestamps.
+     * Records with a null value are dropped and counted.
+     */
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return join(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return join(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return join(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+
+    /**
+     * Joins as {@link #join(KStream, ValueJoiner, JoinWindows)} does. For a record of this stream without a partner, the joiner receives null after the
+     * window has closed.
+     */
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return leftJoin(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+
+    /**
+     * Joins as {@link #leftJoin(KStream, ValueJoiner, JoinWindows)} does, with a result for the records of both streams.
+     */
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return outerJoin(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
+    }
+
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+        return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
+    }
+
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+
+    /**
      * Runs a processor of the program for each record. Keys may change. The stream is not repartitioned before the processor: if it needs all records
      * of a changed key, call {@link #repartition()} first.
      *

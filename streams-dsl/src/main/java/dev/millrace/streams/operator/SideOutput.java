@@ -23,4 +23,9 @@ public final class SideOutput extends Operator {
             context.droppedUnmatched();
         }
     }
+
+    /** Returns whether the program has asked for the stream. */
+    public boolean isRead() {
+        return hasChildren();
+    }
 }

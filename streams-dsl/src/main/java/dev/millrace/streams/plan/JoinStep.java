@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import java.util.List;
 
@@ -24,4 +25,22 @@ public sealed interface JoinStep extends Step {
             return List.of(table);
         }
     }
+
+    /** Joins the records of its two parents within a window. */
+    record WithStream(
+            ValueJoinerWithKey<Object, Object, Object, Object> joiner, JoinType type, JoinWindows windows, SideStores left, SideStores right)
+            implements JoinStep {
+
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(left.records(), left.waiting(), right.records(), right.waiting());
+        }
+    }
+
+    /**
+     * The stores of one side of a windowed join.
+     *
+     * @param waiting identifies the records that have had no partner so far
+     */
+    record SideStores(StoreSpec records, StoreSpec waiting) {}
 }

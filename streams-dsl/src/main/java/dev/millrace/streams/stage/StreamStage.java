@@ -1,5 +1,9 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.plan.JoinType;
+import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.StreamJoined;
+import dev.millrace.streams.kstream.WindowJoinedStream;
 import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
 import dev.millrace.streams.processor.ProcessorSupplier;
 import dev.millrace.streams.kstream.StoreDeclaration;
@@ -184,6 +188,21 @@ class StreamStage<K, V> implements KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
             Joined<K, V> joined) {
         return StreamTableJoin.add(this, TableStage.of(table, graph), joiner, joined, true);
+    }
+
+    @Override
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.INNER);
+    }
+
+    @Override
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.LEFT);
+    }
+
+    @Override
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+        return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.OUTER);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.millrace.streams.differential;
 
+import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.StreamJoined;
 import dev.millrace.streams.kstream.Joined;
 import java.util.List;
 
@@ -10,8 +13,32 @@ final class JoinOperations {
 
     static List<Operation> all() {
         return List.of(
+                Operation.stream("stream join", in -> in.stream().join(in.stream(), Functions::combine, windows(in))),
+                Operation.stream("stream leftJoin", in -> in.stream().leftJoin(in.stream(), Functions::combine, windows(in), StreamJoined.<String, Integer, Integer>as(in.name()).withName(in.name()))),
+                Operation.stream("stream outerJoin", in -> in.stream().outerJoin(in.stream(), Functions::combine, windows(in))),
+                Operation.stream("stream joined with itself", JoinOperations::selfJoin),
                 Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combine)),
                 Operation.stream("table leftJoin", in -> in.stream()
                         .leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));
+    }
+
+    /** Keys stay, so that both sides arrive on one way. */
+    private static KStream<String, Integer> selfJoin(RandomTopology in) {
+        KStream<String, Integer> stream = in.stream().repartition();
+        return switch (in.random.nextInt(3)) {
+            case 0 -> stream.join(stream, Functions::combine, windows(in));
+            case 1 -> stream.leftJoin(stream.filter(Functions::passes), Functions::combine, windows(in));
+            default -> stream.outerJoin(stream, Functions::combine, windows(in));
+        };
+    }
+
+    /** Kafka Streams joins nothing in a window of no time without grace. */
+    private static JoinWindows windows(RandomTopology in) {
+        JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(in.duration(2, 6), in.duration(0, 3));
+        return switch (in.random.nextInt(3)) {
+            case 0 -> windows.before(in.duration(-1, 3));
+            case 1 -> windows.after(in.duration(-1, 3));
+            default -> windows;
+        };
     }
 }

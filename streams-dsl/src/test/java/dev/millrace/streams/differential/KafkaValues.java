@@ -1,5 +1,8 @@
 package dev.millrace.streams.differential;
 
+import java.time.Duration;
+import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.StreamJoined;
 import dev.millrace.streams.kstream.Branched;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.Joined;
@@ -33,6 +36,12 @@ final class KafkaValues {
                     ? org.apache.kafka.streams.kstream.Materialized.with(null, null)
                     : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
             return named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde()));
+        } else if (value instanceof JoinWindows windows) {
+            return org.apache.kafka.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(Duration.ofDays(1), Duration.ofMillis(windows.graceMs()))
+                    .before(Duration.ofMillis(windows.beforeMs()))
+                    .after(Duration.ofMillis(windows.afterMs()));
+        } else if (value instanceof StreamJoined<?, ?, ?> options) {
+            return org.apache.kafka.streams.kstream.StreamJoined.as(options.storeName()).withName(options.name());
         } else if (value instanceof Branched<?, ?> options) {
             return branched(options);
         } else if (value instanceof Named named) {

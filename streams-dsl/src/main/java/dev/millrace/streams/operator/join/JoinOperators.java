@@ -13,6 +13,9 @@ public final class JoinOperators {
         if (step instanceof JoinStep.WithTable join) {
             return new StreamTableJoinOperator(setup, setup.table(join.table()).lookup(), join);
         }
+        if (step instanceof JoinStep.WithStream join) {
+            return new StreamJoinOperator(setup, join);
+        }
         throw new IllegalArgumentException("No operator for " + step);
     }
 }
