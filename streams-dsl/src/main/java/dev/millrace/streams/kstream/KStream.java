@@ -2,6 +2,7 @@ package dev.millrace.streams.kstream;
 
 import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
 import dev.millrace.streams.processor.ProcessorSupplier;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,54 +212,110 @@ public interface KStream<K, V> {
      * Joins each record with the records of the other stream that have its key and lie in its window. A result has the later of the two timestamps.
      * Records with a null value are dropped and counted.
      */
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
+            KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
         return join(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
+            KStream<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return join(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows) {
         return join(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options);
 
     /**
      * Joins as {@link #join(KStream, ValueJoiner, JoinWindows)} does. For a record of this stream without a partner, the joiner receives null after the
      * window has closed.
      */
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
+            KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
         return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
+            KStream<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return leftJoin(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows) {
         return leftJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options);
 
     /**
      * Joins as {@link #leftJoin(KStream, ValueJoiner, JoinWindows)} does, with a result for the records of both streams.
      */
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(
+            KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
         return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(
+            KStream<K, VO> other,
+            ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return outerJoin(other, (key, value, partner) -> joiner.apply(value, partner), windows, options);
     }
 
-    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
+    default <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows) {
         return outerJoin(other, joiner, windows, StreamJoined.with(null, null, null));
     }
 
-    <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options);
+    <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options);
+
+    /**
+     * Drops each record whose key a forwarded record had, with a timestamp at most the given time away. Records without a key pass. The result is exact
+     * for records that are at most that time behind event time; an older one passes if its original has expired.
+     */
+    default KStream<K, V> deduplicate(Duration within) {
+        return deduplicate(within, Grouped.with(null, null));
+    }
+
+    KStream<K, V> deduplicate(Duration within, Grouped<K, V> grouped);
+
+    /**
+     * Drops duplicates as {@link #deduplicate(Duration)} does, by an id instead of the key. Records pass through a repartition topic, by id, and keep
+     * their keys. Records with a null id pass.
+     */
+    default KStream<K, V> deduplicate(KeyValueMapper<? super K, ? super V, ?> id, Duration within) {
+        return deduplicate(id, within, Grouped.with(null, null));
+    }
+
+    KStream<K, V> deduplicate(KeyValueMapper<? super K, ? super V, ?> id, Duration within, Grouped<K, V> grouped);
 
     /**
      * Runs a processor of the program for each record. Keys may change. The stream is not repartitioned before the processor: if it needs all records
@@ -273,7 +330,9 @@ public interface KStream<K, V> {
     }
 
     <KR, VR> KStream<KR, VR> process(
-            ProcessorSupplier<? super K, ? super V, KR, VR> supplier, @Nullable Named named, StoreDeclaration... stores);
+            ProcessorSupplier<? super K, ? super V, KR, VR> supplier,
+            @Nullable Named named,
+            StoreDeclaration... stores);
 
     /** Runs a processor as {@link #process} does, and keeps the keys and the partitioning. */
     default <VR> KStream<K, VR> processValues(

@@ -21,7 +21,8 @@ public record Materialized<K, V>(
         @Nullable Serde<V> valueSerde,
         boolean logged,
         Map<String, String> topicConfig,
-        boolean cached) implements StoreDeclaration {
+        boolean cached)
+        implements StoreDeclaration {
 
     public Materialized {
         TopologyNames.check(storeName);

@@ -1,8 +1,8 @@
 package dev.millrace.streams.kstream;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options for joining two streams. The serdes apply to the stores and to the repartition topics.

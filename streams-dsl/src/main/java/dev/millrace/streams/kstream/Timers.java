@@ -1,10 +1,11 @@
 package dev.millrace.streams.kstream;
 
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /** Declares a processor's store of timers, one for each key. The name becomes part of its changelog topic's name. */
-public record Timers(String storeName, boolean wallClock, @Nullable Serde<?> keySerde) implements StoreDeclaration {
+public record Timers(
+        String storeName, boolean wallClock, @Nullable Serde<?> keySerde) implements StoreDeclaration {
 
     public Timers {
         TopologyNames.check(storeName);

@@ -65,9 +65,8 @@ public final class EventClock {
      * @return whether the close time has moved
      */
     public boolean onIdle(Idleness idleness, long lastEndMs) {
-        long wantedMs = idleness.isEndOfInput()
-                ? lastEndMs
-                : Math.min(lastEndMs, idleness.eventTimeMs(timeMs.get()) - graceMs);
+        long wantedMs =
+                idleness.isEndOfInput() ? lastEndMs : Math.min(lastEndMs, idleness.eventTimeMs(timeMs.get()) - graceMs);
         if (wantedMs <= Math.max(closeTimeMs(), UNKNOWN)) {
             return false;
         }

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param record null for a result that no single record has caused
  * @param headers those that a sink writes with the result
  */
-public record Origin(@Nullable ConsumerRecord<byte[], byte[]> record, @Nullable Headers headers) {
+public record Origin(
+        @Nullable ConsumerRecord<byte[], byte[]> record,
+        @Nullable Headers headers) {
 
     public static final Origin NONE = new Origin(null, null);
 }

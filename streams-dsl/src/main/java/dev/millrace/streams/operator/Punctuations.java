@@ -1,8 +1,8 @@
 package dev.millrace.streams.operator;
 
-import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.LongConsumer;
 

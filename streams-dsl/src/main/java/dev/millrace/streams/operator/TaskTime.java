@@ -1,6 +1,5 @@
 package dev.millrace.streams.operator;
 
-
 /**
  * The time that the processors of a task share.
  *

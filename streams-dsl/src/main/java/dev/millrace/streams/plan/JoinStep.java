@@ -28,7 +28,11 @@ public sealed interface JoinStep extends Step {
 
     /** Joins the records of its two parents within a window. */
     record WithStream(
-            ValueJoinerWithKey<Object, Object, Object, Object> joiner, JoinType type, JoinWindows windows, SideStores left, SideStores right)
+            ValueJoinerWithKey<Object, Object, Object, Object> joiner,
+            JoinType type,
+            JoinWindows windows,
+            SideStores left,
+            SideStores right)
             implements JoinStep {
 
         @Override

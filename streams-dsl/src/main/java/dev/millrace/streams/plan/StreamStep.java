@@ -1,13 +1,15 @@
 package dev.millrace.streams.plan;
 
-import dev.millrace.streams.processor.ProcessorSupplier;
-import java.util.stream.Stream;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
+import dev.millrace.streams.processor.ProcessorSupplier;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /** An operation on a single stream. */
 public sealed interface StreamStep extends Step {
@@ -51,7 +53,8 @@ public sealed interface StreamStep extends Step {
 
         @Override
         public List<StoreSpec> stores() {
-            return Stream.concat(ownStores.stream(), timers.stream().map(TimerSpec::store)).toList();
+            return Stream.concat(ownStores.stream(), timers.stream().map(TimerSpec::store))
+                    .toList();
         }
 
         @Override
@@ -62,4 +65,25 @@ public sealed interface StreamStep extends Step {
 
     /** A processor's store of timers. */
     record TimerSpec(StoreSpec store, boolean wallClock) {}
+
+    /** Drops the records whose key was forwarded within a time. */
+    record Deduplicate(long withinMs, StoreSpec store) implements StreamStep {
+
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(store);
+        }
+    }
+
+    /** Gives each record a new key, and its old key and value as the value. */
+    record Pack(KeyValueMapper<Object, Object, Object> keySelector, Packing packing) implements StreamStep {}
+
+    /** Restores the records that {@link Pack} has made. */
+    record Unpack(Packing packing) implements StreamStep {}
+
+    /** The repartition topic of packed records, and the serdes of their old keys and values. */
+    record Packing(
+            String topic,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde) {}
 }

@@ -1,7 +1,5 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.operator.Punctuations;
-import dev.millrace.streams.operator.TaskTime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
@@ -10,8 +8,10 @@ import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.Punctuations;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.operator.foreignkey.ForeignKeyOperators;
 import dev.millrace.streams.operator.join.JoinOperators;
 import dev.millrace.streams.operator.rank.RankOperators;
@@ -260,7 +260,8 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public TaskTime taskTime() {
         if (context.time == null) {
-            EventClock streamTime = numbers.openClock(STREAM_TIME, 0, topics.plan().time());
+            EventClock streamTime =
+                    numbers.openClock(STREAM_TIME, 0, topics.plan().time());
             context.time = new TaskTime(streamTime, new Punctuations(), new Punctuations());
         }
         return context.time;

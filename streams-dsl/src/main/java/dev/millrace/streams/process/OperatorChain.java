@@ -1,12 +1,12 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.TaskStore;
 import java.util.ArrayList;

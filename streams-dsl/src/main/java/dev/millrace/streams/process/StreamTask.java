@@ -1,9 +1,9 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.Tables;
 import dev.millrace.streams.state.TaskStore;
 import java.util.Collection;

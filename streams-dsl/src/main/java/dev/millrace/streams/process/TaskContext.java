@@ -1,10 +1,10 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.operator.Origin;
-import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorContext;
+import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
 import java.io.PrintWriter;

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** The schedule of a {@link Punctuator}. */
 @FunctionalInterface
 public interface Cancellable {

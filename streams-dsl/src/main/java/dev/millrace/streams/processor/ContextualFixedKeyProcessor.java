@@ -1,7 +1,7 @@
 package dev.millrace.streams.processor;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link FixedKeyProcessor} that keeps its context. */
 public abstract class ContextualFixedKeyProcessor<KIn, VIn, VOut> implements FixedKeyProcessor<KIn, VIn, VOut> {

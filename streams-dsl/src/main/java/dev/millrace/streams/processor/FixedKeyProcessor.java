@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** A {@link Processor} that keeps the keys, so that no repartition topic is needed after it. */
 @FunctionalInterface
 public interface FixedKeyProcessor<KIn, VIn, VOut> {

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** The task of a {@link FixedKeyProcessor}. */
 public interface FixedKeyProcessorContext<KForward, VForward> extends ProcessingContext {
 

@@ -1,8 +1,8 @@
 package dev.millrace.streams.processor;
 
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record that a {@link FixedKeyProcessor} receives or forwards. A punctuator or timer may create one for a key that the processor has received

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** An operator that the program writes itself. Each task has its own instance, and calls it from one thread. */
 @FunctionalInterface
 public interface Processor<KIn, VIn, KOut, VOut> {

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** The task of a {@link Processor}. */
 public interface ProcessorContext<KForward, VForward> extends ProcessingContext {
 

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** Runs periodically, between records. It may use stores and forward records. */
 @FunctionalInterface
 public interface Punctuator {

@@ -1,8 +1,8 @@
 package dev.millrace.streams.processor;
 
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record that a {@link Processor} receives or forwards. Key and value may be null. Import this type by its name: a wildcard import clashes with

@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** A store of a processor in one task. */
 public interface StateStore {
 

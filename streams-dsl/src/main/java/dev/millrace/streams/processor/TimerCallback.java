@@ -1,6 +1,5 @@
 package dev.millrace.streams.processor;
 
-
 /** Runs when a timer fires. It may use stores, set timers and forward records. */
 @FunctionalInterface
 public interface TimerCallback<K> {

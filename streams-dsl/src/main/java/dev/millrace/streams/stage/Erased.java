@@ -1,6 +1,5 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.processor.ProcessorSupplier;
 import dev.millrace.streams.kstream.Aggregator;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.Initializer;
@@ -11,6 +10,7 @@ import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.plan.Folding;
+import dev.millrace.streams.processor.ProcessorSupplier;
 import java.util.Comparator;
 
 /**

@@ -3,9 +3,9 @@ package dev.millrace.streams.stage;
 import dev.millrace.streams.processor.FixedKeyProcessor;
 import dev.millrace.streams.processor.FixedKeyProcessorContext;
 import dev.millrace.streams.processor.FixedKeyRecord;
+import dev.millrace.streams.processor.Processor;
 import dev.millrace.streams.processor.ProcessorContext;
 import dev.millrace.streams.processor.Record;
-import dev.millrace.streams.processor.Processor;
 
 /** Runs a processor that keeps the keys as a general one. The engine's context serves both kinds. */
 record FixedKeyAdapter<K, V, VR>(FixedKeyProcessor<K, V, VR> processor) implements Processor<K, V, K, VR> {

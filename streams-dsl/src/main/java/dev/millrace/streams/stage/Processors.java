@@ -1,20 +1,20 @@
 package dev.millrace.streams.stage;
 
-import java.util.ArrayList;
-import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.KStream;
-import java.util.LinkedHashMap;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.plan.PlanNode;
-import dev.millrace.streams.processor.ProcessorSupplier;
 import dev.millrace.streams.kstream.StoreDeclaration;
+import dev.millrace.streams.kstream.Timers;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
-import dev.millrace.streams.kstream.Timers;
-import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
+import dev.millrace.streams.processor.ProcessorSupplier;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the node of a processor, with its stores. */
 final class Processors {

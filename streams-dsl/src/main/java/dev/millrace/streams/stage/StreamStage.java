@@ -1,16 +1,10 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.plan.JoinType;
-import dev.millrace.streams.kstream.JoinWindows;
-import dev.millrace.streams.kstream.StreamJoined;
-import dev.millrace.streams.kstream.WindowJoinedStream;
-import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
-import dev.millrace.streams.processor.ProcessorSupplier;
-import dev.millrace.streams.kstream.StoreDeclaration;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.JoinedStream;
 import dev.millrace.streams.kstream.KGroupedStream;
@@ -23,11 +17,18 @@ import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.Repartitioned;
+import dev.millrace.streams.kstream.StoreDeclaration;
+import dev.millrace.streams.kstream.StreamJoined;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
+import dev.millrace.streams.kstream.WindowJoinedStream;
+import dev.millrace.streams.plan.JoinType;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
+import dev.millrace.streams.processor.ProcessorSupplier;
+import java.time.Duration;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -191,23 +192,48 @@ class StreamStage<K, V> implements KStream<K, V> {
     }
 
     @Override
-    public <VO, VR> WindowJoinedStream<K, V, VO, VR> join(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.INNER);
     }
 
     @Override
-    public <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.LEFT);
     }
 
     @Override
-    public <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(KStream<K, VO> other, ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner, JoinWindows windows, StreamJoined<K, V, VO> options) {
+    public <VO, VR> WindowJoinedStream<K, V, VO, VR> outerJoin(
+            KStream<K, VO> other,
+            ValueJoinerWithKey<? super K, ? super V, ? super VO, ? extends VR> joiner,
+            JoinWindows windows,
+            StreamJoined<K, V, VO> options) {
         return StreamStreamJoin.add(this, other, joiner, windows, options, JoinType.OUTER);
     }
 
     @Override
+    public KStream<K, V> deduplicate(Duration within, Grouped<K, V> grouped) {
+        return new Deduplication<>(this, within, grouped).byKey();
+    }
+
+    @Override
+    public KStream<K, V> deduplicate(
+            KeyValueMapper<? super K, ? super V, ?> id, Duration within, Grouped<K, V> grouped) {
+        return new Deduplication<>(this, within, grouped).byId(id);
+    }
+
+    @Override
     public <KR, VR> KStream<KR, VR> process(
-            ProcessorSupplier<? super K, ? super V, KR, VR> supplier, @Nullable Named named, StoreDeclaration... stores) {
+            ProcessorSupplier<? super K, ? super V, KR, VR> supplier,
+            @Nullable Named named,
+            StoreDeclaration... stores) {
         return Processors.process(this, supplier, named, stores);
     }
 

@@ -1,21 +1,22 @@
 package dev.millrace.streams.stage;
 
-import java.util.function.Consumer;
-import dev.millrace.streams.plan.JoinStep;
-import dev.millrace.streams.plan.JoinType;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.plan.PlanNode;
-import org.apache.kafka.common.serialization.Serde;
-import dev.millrace.streams.plan.Side;
-import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.kstream.StreamJoined;
-import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.kstream.WindowJoinedStream;
-import static java.util.Objects.requireNonNullElse;
+import dev.millrace.streams.plan.JoinStep;
+import dev.millrace.streams.plan.JoinType;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Side;
+import dev.millrace.streams.plan.StoreSpec;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the windowed join of two streams, and is the stream of its results. */
 final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements WindowJoinedStream<K, V, VO, VR> {
@@ -80,11 +81,17 @@ final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements
         Serde<?> keys = given != null ? given : staying;
         return List.of(
                 leftMoves ? repartition(left, options.name(), "-left", keys, options.valueSerde()) : left.node,
-                right.keyChanged ? repartition(right, options.name(), "-right", keys, options.otherValueSerde()) : right.node);
+                right.keyChanged
+                        ? repartition(right, options.name(), "-right", keys, options.otherValueSerde())
+                        : right.node);
     }
 
     private static PlanNode repartition(
-            StreamStage<?, ?> stream, @Nullable String name, String suffix, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+            StreamStage<?, ?> stream,
+            @Nullable String name,
+            String suffix,
+            @Nullable Serde<?> keys,
+            @Nullable Serde<?> values) {
         String prefix = name != null ? name + suffix : stream.node.name();
         return stream.graph.repartitionForJoin(stream.node, new Repartition(prefix, keys, values, null));
     }
@@ -94,7 +101,8 @@ final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements
         boolean logged = options.logged();
         return new JoinStep.SideStores(
                 new StoreSpec(name, keys, values, null, logged, options.topicConfig(), false, "join-records"),
-                new StoreSpec(name + "-waiting", keys, null, null, logged, options.topicConfig(), true, "join-waiting"));
+                new StoreSpec(
+                        name + "-waiting", keys, null, null, logged, options.topicConfig(), true, "join-waiting"));
     }
 
     @Override

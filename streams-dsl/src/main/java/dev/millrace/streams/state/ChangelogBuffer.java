@@ -2,8 +2,8 @@ package dev.millrace.streams.state;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /** Combines the changes of each key until a commit, if the store is cached. The arrays must not be changed. */
 final class ChangelogBuffer {

@@ -1,7 +1,7 @@
 package dev.millrace.streams.state;
 
-import java.util.Iterator;
 import dev.millrace.streams.kstream.KeyValue;
+import java.util.Iterator;
 
 /** Reads rows as they were when it was opened; the store may be changed meanwhile. Close it before the processor's method returns. */
 public interface KeyValueIterator<K, V> extends Iterator<KeyValue<K, V>>, AutoCloseable {

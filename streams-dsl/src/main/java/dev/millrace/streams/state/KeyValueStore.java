@@ -1,9 +1,9 @@
 package dev.millrace.streams.state;
 
 import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.processor.StateStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.processor.StateStore;
 
 /**
  * A processor's store of one value per key. It holds serialized keys and values, so changing an object has no effect until it is put again. Keys

@@ -1,12 +1,13 @@
 package dev.millrace.streams.state;
 
-
 /** The owner of a table that holds all of its store's state. */
 record PlainTableOwner(String name, String layout) implements TableOwner {
 
     static ByteTable open(StoreSetup setup, String layout) {
         return setup.tables()
-                .open(setup.spec().logged() ? setup.topic() : null, new PlainTableOwner(setup.spec().name(), layout));
+                .open(
+                        setup.spec().logged() ? setup.topic() : null,
+                        new PlainTableOwner(setup.spec().name(), layout));
     }
 
     @Override

@@ -1,13 +1,14 @@
 package dev.millrace.streams.state;
 
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import java.util.HashSet;
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.kstream.KeyValue;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
-import static java.util.Objects.requireNonNull;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Implements a processor's store as the rows of a table. The changelog has the bytes of Kafka Streams' key-value stores. */
 public final class ProcessorStore implements KeyValueStore<Object, Object>, RestorableStore {

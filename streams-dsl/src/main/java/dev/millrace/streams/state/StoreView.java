@@ -1,12 +1,12 @@
 package dev.millrace.streams.state;
 
-import java.util.Objects;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a store over all tasks of this instance. */
@@ -44,7 +44,11 @@ public final class StoreView {
         return new ReadOnlyKeyValueStore<>() {
             @Override
             public @Nullable V get(K key) {
-                return (V) parts.stream().map(part -> part.get(key)).filter(Objects::nonNull).findFirst().orElse(null);
+                return (V) parts.stream()
+                        .map(part -> part.get(key))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
             }
 
             @Override

@@ -1,6 +1,5 @@
 package dev.millrace.streams.testing;
 
-import dev.millrace.streams.state.ProcessorStore;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
@@ -20,6 +19,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.ReadOnlyWindowStore;
 import dev.millrace.streams.state.StoreView;

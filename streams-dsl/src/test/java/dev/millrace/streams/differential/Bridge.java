@@ -1,5 +1,4 @@
 package dev.millrace.streams.differential;
-import org.apache.kafka.streams.processor.ConnectedStoreProvider;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -8,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.streams.processor.ConnectedStoreProvider;
 
 /**
  * Implements an interface of this library with Kafka Streams' interface of the same name, or the reverse. So a topology is written once, and a

@@ -1,9 +1,9 @@
 package dev.millrace.streams.differential;
 
 import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.StreamJoined;
-import dev.millrace.streams.kstream.Joined;
 import java.util.List;
 
 /** The joins of streams, for random topologies. */
@@ -14,8 +14,15 @@ final class JoinOperations {
     static List<Operation> all() {
         return List.of(
                 Operation.stream("stream join", in -> in.stream().join(in.stream(), Functions::combine, windows(in))),
-                Operation.stream("stream leftJoin", in -> in.stream().leftJoin(in.stream(), Functions::combine, windows(in), StreamJoined.<String, Integer, Integer>as(in.name()).withName(in.name()))),
-                Operation.stream("stream outerJoin", in -> in.stream().outerJoin(in.stream(), Functions::combine, windows(in))),
+                Operation.stream("stream leftJoin", in -> in.stream()
+                        .leftJoin(
+                                in.stream(),
+                                Functions::combine,
+                                windows(in),
+                                StreamJoined.<String, Integer, Integer>as(in.name())
+                                        .withName(in.name()))),
+                Operation.stream(
+                        "stream outerJoin", in -> in.stream().outerJoin(in.stream(), Functions::combine, windows(in))),
                 Operation.stream("stream joined with itself", JoinOperations::selfJoin),
                 Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combine)),
                 Operation.stream("table leftJoin", in -> in.stream()

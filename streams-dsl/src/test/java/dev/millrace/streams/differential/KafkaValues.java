@@ -1,18 +1,18 @@
 package dev.millrace.streams.differential;
 
-import java.time.Duration;
-import dev.millrace.streams.kstream.JoinWindows;
-import dev.millrace.streams.kstream.StreamJoined;
 import dev.millrace.streams.kstream.Branched;
 import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
+import dev.millrace.streams.kstream.StreamJoined;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
@@ -37,11 +37,13 @@ final class KafkaValues {
                     : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
             return named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde()));
         } else if (value instanceof JoinWindows windows) {
-            return org.apache.kafka.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(Duration.ofDays(1), Duration.ofMillis(windows.graceMs()))
+            return org.apache.kafka.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(
+                            Duration.ofDays(1), Duration.ofMillis(windows.graceMs()))
                     .before(Duration.ofMillis(windows.beforeMs()))
                     .after(Duration.ofMillis(windows.afterMs()));
         } else if (value instanceof StreamJoined<?, ?, ?> options) {
-            return org.apache.kafka.streams.kstream.StreamJoined.as(options.storeName()).withName(options.name());
+            return org.apache.kafka.streams.kstream.StreamJoined.as(options.storeName())
+                    .withName(options.name());
         } else if (value instanceof Branched<?, ?> options) {
             return branched(options);
         } else if (value instanceof Named named) {

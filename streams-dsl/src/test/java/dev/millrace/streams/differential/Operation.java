@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 record Operation(String name, boolean isTable, Function<RandomTopology, Object> build) {
 
     static final List<Operation> ALL = Stream.of(
-                    StreamOperations.all(), ProcessorOperations.all(),
+                    StreamOperations.all(),
+                    ProcessorOperations.all(),
                     TableOperations.all(),
                     WindowOperations.all(),
                     JoinOperations.all(),

@@ -1,27 +1,27 @@
 package dev.millrace.streams.differential;
 
-import dev.millrace.streams.processor.ContextualFixedKeyProcessor;
-import dev.millrace.streams.processor.ContextualProcessor;
-import java.time.Duration;
-import dev.millrace.streams.processor.FixedKeyRecord;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.state.KeyValueIterator;
-import dev.millrace.streams.state.KeyValueStore;
-import java.util.List;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.StoreDeclaration;
+import dev.millrace.streams.processor.ContextualFixedKeyProcessor;
+import dev.millrace.streams.processor.ContextualProcessor;
+import dev.millrace.streams.processor.FixedKeyRecord;
+import dev.millrace.streams.processor.Processor;
 import dev.millrace.streams.processor.ProcessorContext;
 import dev.millrace.streams.processor.ProcessorSupplier;
 import dev.millrace.streams.processor.PunctuationType;
-import org.apache.kafka.common.serialization.Serdes;
-import java.util.Set;
-import dev.millrace.streams.kstream.StoreDeclaration;
 import dev.millrace.streams.processor.Record;
+import dev.millrace.streams.state.KeyValueIterator;
+import dev.millrace.streams.state.KeyValueStore;
 import java.lang.reflect.Proxy;
-import dev.millrace.streams.processor.Processor;
-import org.apache.kafka.streams.state.Stores;
-import org.apache.kafka.streams.state.StoreBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.processor.api.InternalFixedKeyRecordFactory;
+import org.apache.kafka.streams.state.StoreBuilder;
+import org.apache.kafka.streams.state.Stores;
 
 /** Processors for random topologies. They are written for this library, and run in Kafka Streams through the {@link Bridge}. */
 final class ProcessorOperations {
@@ -52,7 +52,9 @@ final class ProcessorOperations {
 
     @SuppressWarnings("unchecked")
     private static KStream<String, Integer> withStore(
-            KStream<String, Integer> stream, ProcessorSupplier<String, Integer, String, Integer> supplier, String store) {
+            KStream<String, Integer> stream,
+            ProcessorSupplier<String, Integer, String, Integer> supplier,
+            String store) {
         if (!Proxy.isProxyClass(stream.getClass())) {
             return stream.process(supplier, Materialized.as(store));
         }
@@ -62,21 +64,27 @@ final class ProcessorOperations {
                 new org.apache.kafka.streams.processor.api.ProcessorSupplier<String, Integer, String, Integer>() {
                     @Override
                     public org.apache.kafka.streams.processor.api.Processor<String, Integer, String, Integer> get() {
-                        return Bridge.of(supplier.get(), Processor.class, org.apache.kafka.streams.processor.api.Processor.class);
+                        return Bridge.of(
+                                supplier.get(),
+                                Processor.class,
+                                org.apache.kafka.streams.processor.api.Processor.class);
                     }
 
                     @Override
                     public Set<StoreBuilder<?>> stores() {
-                        return Set.of(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(store), Serdes.String(), Serdes.Integer()));
+                        return Set.of(Stores.keyValueStoreBuilder(
+                                Stores.inMemoryKeyValueStore(store), Serdes.String(), Serdes.Integer()));
                     }
                 }));
     }
 
     static Object toKafka(Object value) {
         if (value instanceof Record<?, ?> record) {
-            return new org.apache.kafka.streams.processor.api.Record<>(record.key(), record.value(), record.timestamp(), record.headers());
+            return new org.apache.kafka.streams.processor.api.Record<>(
+                    record.key(), record.value(), record.timestamp(), record.headers());
         } else if (value instanceof FixedKeyRecord<?, ?> record) {
-            return InternalFixedKeyRecordFactory.create(new org.apache.kafka.streams.processor.api.Record<>(record.key(), record.value(), record.timestamp(), record.headers()));
+            return InternalFixedKeyRecordFactory.create(new org.apache.kafka.streams.processor.api.Record<>(
+                    record.key(), record.value(), record.timestamp(), record.headers()));
         } else if (value instanceof PunctuationType type) {
             return org.apache.kafka.streams.processor.PunctuationType.valueOf(type.name());
         } else if (value instanceof StoreDeclaration[] stores && stores.length == 0) {
@@ -172,7 +180,9 @@ final class ProcessorOperations {
         @Override
         public void process(FixedKeyRecord<String, Integer> record) {
             context().forward(record);
-            context().forward(record.withValue(Functions.changed(record.value())).withTimestamp(record.timestamp() + Comparison.TIME_STEP_MS));
+            context()
+                    .forward(record.withValue(Functions.changed(record.value()))
+                            .withTimestamp(record.timestamp() + Comparison.TIME_STEP_MS));
         }
     }
 }

@@ -1,19 +1,19 @@
 package dev.millrace.streams.operator;
 
-import dev.millrace.streams.kstream.Consumed;
-import java.util.HashMap;
-import dev.millrace.streams.kstream.KStream;
-import java.util.List;
-import java.util.Map;
-import dev.millrace.streams.kstream.Produced;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.testing.TestOutputTopic;
 import dev.millrace.streams.testing.TestRecord;
 import dev.millrace.streams.testing.TopologyDriver;
-import org.apache.kafka.common.utils.Utils;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Utils;
 
 /** A driver for topologies whose keys and values are text, and whose output is compared as lines {@code key=value@timestamp}. */
 public final class TextDriver implements AutoCloseable {
@@ -49,13 +49,16 @@ public final class TextDriver implements AutoCloseable {
 
     /** Returns the records since the last call. */
     public List<TestRecord<String, String>> records(String topic) {
-        return outputs.computeIfAbsent(topic, name -> driver.createOutputTopic(name, TEXT.deserializer(), TEXT.deserializer()))
+        return outputs.computeIfAbsent(
+                        topic, name -> driver.createOutputTopic(name, TEXT.deserializer(), TEXT.deserializer()))
                 .readRecordsToList();
     }
 
     /** Returns the records since the last call. */
     public List<String> lines(String topic) {
-        return records(topic).stream().map(record -> line(record.key(), record.value(), record.timestampMs())).toList();
+        return records(topic).stream()
+                .map(record -> line(record.key(), record.value(), record.timestampMs()))
+                .toList();
     }
 
     public static String line(String key, String value, long timestampMs) {

@@ -1,21 +1,21 @@
 package dev.millrace.streams.operator.join;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.operator.CommittedLong;
-import dev.millrace.streams.state.DeadlineStore;
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.JoinType;
-import dev.millrace.streams.kstream.JoinWindows;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.Side;
+import dev.millrace.streams.state.DeadlineStore;
+import dev.millrace.streams.state.DeadlineStore.Deadline;
 import dev.millrace.streams.state.SegmentLayout;
 import dev.millrace.streams.state.SegmentedStore;
-import dev.millrace.streams.plan.Side;
-import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.state.TimedRow;
-import dev.millrace.streams.state.DeadlineStore.Deadline;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored records of one side of a windowed join, and which of them still wait for their first partner. As in Kafka Streams, a side keeps its
@@ -54,7 +54,8 @@ final class JoinSide {
         this.lookAheadMs = isLeft ? windows.afterMs() : windows.beforeMs();
         this.retentionMs = Math.max(1, lookBackMs + lookAheadMs + windows.graceMs());
         this.storedMs = Math.max(retentionMs, lookAheadMs + windows.graceMs());
-        this.records = setup.openStore(stores.records(), store -> SegmentedStore.open(store, SegmentLayout.WINDOWS, storedMs));
+        this.records =
+                setup.openStore(stores.records(), store -> SegmentedStore.open(store, SegmentLayout.WINDOWS, storedMs));
         this.waiting = setup.openStore(stores.waiting(), DeadlineStore::new);
         this.newestMs = setup.committedLong(stores.records(), 'n', EventClock.UNKNOWN);
         this.late = setup.sideOutput(isLeft ? Side.LATE : Side.OTHER_LATE);

@@ -1,17 +1,18 @@
 package dev.millrace.streams.operator.join;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.operator.CommittedLong;
-import dev.millrace.streams.state.DeadlineStore;
 import dev.millrace.streams.operator.EventClock;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.StoreSpec;
-import java.util.stream.Stream;
-import dev.millrace.streams.state.TimedRow;
+import dev.millrace.streams.state.DeadlineStore;
 import dev.millrace.streams.state.DeadlineStore.Deadline;
-import static java.util.Objects.requireNonNull;
+import dev.millrace.streams.state.TimedRow;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a left or outer join sends its results without a partner, and in which order. Both are as in Kafka Streams: the order is by time,
@@ -29,7 +30,12 @@ final class OuterResults {
     /** The next search is due when a window of this time is closed. */
     private final CommittedLong awaitedMs;
 
-    OuterResults(OperatorSetup setup, StoreSpec store, JoinSide left, JoinSide right, BiConsumer<JoinSide, TimedRow> sender) {
+    OuterResults(
+            OperatorSetup setup,
+            StoreSpec store,
+            JoinSide left,
+            JoinSide right,
+            BiConsumer<JoinSide, TimedRow> sender) {
         this.sides = Stream.of(right, left).filter(side -> side.isOuter).toList();
         this.awaitedMs = setup.committedLong(store, 'w', NONE);
         this.sender = sender;

@@ -1,17 +1,17 @@
 package dev.millrace.streams.operator.join;
 
-import java.util.function.BooleanSupplier;
+import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
-import dev.millrace.streams.plan.JoinStep;
-import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.plan.JoinStep;
+import dev.millrace.streams.state.DeadlineStore.Deadline;
 import dev.millrace.streams.state.TimedCursor;
 import dev.millrace.streams.state.TimedRow;
-import dev.millrace.streams.kstream.ValueJoinerWithKey;
-import dev.millrace.streams.state.DeadlineStore.Deadline;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Joins each record with the stored records of the other stream that have its key and lie in its window. */
 final class StreamJoinOperator extends Operator {

@@ -1,22 +1,22 @@
 package dev.millrace.streams.operator.processor;
 
-import java.util.function.BooleanSupplier;
 import dev.millrace.streams.errors.DeliveryException;
-import org.apache.kafka.common.header.Headers;
+import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.operator.Idleness;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
-import dev.millrace.streams.state.ProcessorStore;
-import dev.millrace.streams.errors.RecordFailedException;
-import dev.millrace.streams.plan.StreamStep;
-import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.operator.TaskTime;
-import dev.millrace.streams.errors.TopologyException;
-import dev.millrace.streams.processor.Record;
+import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.processor.Processor;
+import dev.millrace.streams.processor.Record;
+import dev.millrace.streams.state.ProcessorStore;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.header.Headers;
 
 /** Runs a processor of the program. */
 public final class ProcessOperator extends Operator {

@@ -1,16 +1,17 @@
 package dev.millrace.streams.operator.processor;
 
-import java.util.Arrays;
-import dev.millrace.streams.state.DeadlineStore;
-import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.processor.TimerCallback;
 import dev.millrace.streams.processor.TimerStore;
-import static java.util.Objects.requireNonNull;
+import dev.millrace.streams.state.DeadlineStore;
+import dev.millrace.streams.state.DeadlineStore.Deadline;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import dev.millrace.streams.state.DeadlineStore.Deadline;
+import org.jspecify.annotations.Nullable;
 
 /** Implements one store of timers. */
 final class StoredTimers implements TimerStore<Object> {

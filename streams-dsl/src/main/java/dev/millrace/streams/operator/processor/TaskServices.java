@@ -1,23 +1,23 @@
 package dev.millrace.streams.operator.processor;
 
+import dev.millrace.streams.operator.OperatorContext;
+import dev.millrace.streams.operator.Punctuations.Schedule;
+import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.processor.Cancellable;
-import java.time.Duration;
 import dev.millrace.streams.processor.FixedKeyProcessorContext;
 import dev.millrace.streams.processor.FixedKeyRecord;
-import java.time.Instant;
-import dev.millrace.streams.operator.OperatorContext;
-import java.util.Optional;
 import dev.millrace.streams.processor.ProcessorContext;
 import dev.millrace.streams.processor.PunctuationType;
 import dev.millrace.streams.processor.Punctuator;
+import dev.millrace.streams.processor.Record;
+import dev.millrace.streams.processor.RecordMetadata;
 import dev.millrace.streams.processor.StateStore;
-import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.processor.TimerCallback;
 import dev.millrace.streams.processor.TimerStore;
-import dev.millrace.streams.processor.Record;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.LongConsumer;
-import dev.millrace.streams.operator.Punctuations.Schedule;
-import dev.millrace.streams.processor.RecordMetadata;
 
 /** Implements the context of one processor. */
 final class TaskServices implements ProcessorContext<Object, Object>, FixedKeyProcessorContext<Object, Object> {

@@ -1,20 +1,20 @@
 package dev.millrace.streams.operator.processor;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.processor.TimerCallback;
 import dev.millrace.streams.processor.TimerStore;
-import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.state.DeadlineStore.Deadline;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Owns the timers of one processor, and fires those of each kind of time in the order of their times. */
 final class TimerService {

@@ -1,8 +1,9 @@
 package dev.millrace.streams.operator.stream;
 
-import dev.millrace.streams.operator.processor.ProcessOperator;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.processor.ProcessOperator;
 import dev.millrace.streams.plan.StreamStep;
 
 /** Builds the operators of a single stream. */
@@ -31,6 +32,16 @@ public final class StreamOperators {
             return new PeekOperator(setup, foreach.action());
         } else if (step instanceof StreamStep.RunProcessor process) {
             return new ProcessOperator(setup, process);
+        } else if (step instanceof StreamStep.Deduplicate deduplicate) {
+            return new DeduplicateOperator(setup, deduplicate);
+        } else if (step instanceof StreamStep.Pack pack) {
+            var records = new PackedRecords(setup, pack.packing());
+            return new MapOperator(
+                    setup,
+                    (key, value) -> KeyValue.pair(pack.keySelector().apply(key, value), records.pack(key, value)));
+        } else if (step instanceof StreamStep.Unpack unpack) {
+            var records = new PackedRecords(setup, unpack.packing());
+            return new MapOperator(setup, (key, value) -> records.unpack((byte[]) value));
         } else if (step instanceof StreamStep.DropNullKeys) {
             return new NullKeyGuard(setup);
         } else if (step instanceof StreamStep.PassThrough) {

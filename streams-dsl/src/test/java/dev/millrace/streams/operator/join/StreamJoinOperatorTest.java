@@ -1,26 +1,27 @@
 package dev.millrace.streams.operator.join;
 
-import java.util.ArrayList;
-import java.time.Duration;
+import static dev.millrace.streams.operator.TextDriver.read;
+import static dev.millrace.streams.operator.TextDriver.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.StreamJoined;
+import dev.millrace.streams.kstream.WindowJoinedStream;
+import dev.millrace.streams.operator.TextDriver;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
-import dev.millrace.streams.kstream.StreamJoined;
-import dev.millrace.streams.StreamsBuilder;
-import org.junit.jupiter.api.Test;
-import dev.millrace.streams.kstream.WindowJoinedStream;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.millrace.streams.operator.TextDriver.read;
-import static dev.millrace.streams.operator.TextDriver.write;
-import dev.millrace.streams.operator.TextDriver;
 import java.util.Random;
-import org.apache.kafka.common.utils.Bytes;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.BytesDeserializer;
+import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.Test;
 
 class StreamJoinOperatorTest {
 
@@ -36,10 +37,12 @@ class StreamJoinOperatorTest {
     }
 
     private static void writeAll(WindowJoinedStream<String, String, String, String> joined) {
-        write(joined.onLate(late -> write(late, "late"))
-                .onOtherLate(late -> write(late, "late"))
-                .onUnmatched(unmatched -> write(unmatched, "unmatched"))
-                .onOtherUnmatched(unmatched -> write(unmatched, "unmatched")), "out");
+        write(
+                joined.onLate(late -> write(late, "late"))
+                        .onOtherLate(late -> write(late, "late"))
+                        .onUnmatched(unmatched -> write(unmatched, "unmatched"))
+                        .onOtherUnmatched(unmatched -> write(unmatched, "unmatched")),
+                "out");
     }
 
     @Test
@@ -78,7 +81,9 @@ class StreamJoinOperatorTest {
     @Test
     void idle_input_closes_the_windows_that_the_wall_clock_has_passed_also_after_a_restart() {
         builder.closeWindowsWhenIdle(Duration.ofMillis(20));
-        write(orders.outerJoin(payments, StreamJoinOperatorTest::both, WITHIN_10_MS.after(Duration.ofMillis(100))), "out");
+        write(
+                orders.outerJoin(payments, StreamJoinOperatorTest::both, WITHIN_10_MS.after(Duration.ofMillis(100))),
+                "out");
 
         try (var test = new TextDriver(builder)) {
             test.pipe("orders", "a", "unpaid", 0);
@@ -94,8 +99,13 @@ class StreamJoinOperatorTest {
     @Test
     void a_stream_with_a_changed_key_meets_its_partners_without_any_serde() {
         record Order(long amount) {}
-        write(orders.map((id, customer) -> KeyValue.pair(customer, new Order(7)))
-                .join(payments.mapValues(String::length), (order, length) -> order.amount() + "+" + length, WITHIN_10_MS), "out");
+        write(
+                orders.map((id, customer) -> KeyValue.pair(customer, new Order(7)))
+                        .join(
+                                payments.mapValues(String::length),
+                                (order, length) -> order.amount() + "+" + length,
+                                WITHIN_10_MS),
+                "out");
 
         try (var test = new TextDriver(builder, Map.of(), 4)) {
             for (String customer : List.of("ada", "bob", "cy")) {
@@ -109,7 +119,10 @@ class StreamJoinOperatorTest {
 
     @Test
     void a_window_of_no_time_joins_equal_timestamps() {
-        write(orders.join(payments, StreamJoinOperatorTest::both, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ZERO)), "out");
+        write(
+                orders.join(
+                        payments, StreamJoinOperatorTest::both, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ZERO)),
+                "out");
 
         try (var test = new TextDriver(builder)) {
             test.pipe("orders", "a", "order", 5);
@@ -130,9 +143,13 @@ class StreamJoinOperatorTest {
 
             for (String store : List.of("paid-left", "paid-left-waiting")) {
                 Map<Bytes, Bytes> rows = test.driver
-                        .createOutputTopic("test-" + store + "-changelog", new BytesDeserializer(), new BytesDeserializer())
+                        .createOutputTopic(
+                                "test-" + store + "-changelog", new BytesDeserializer(), new BytesDeserializer())
                         .readKeyValuesToMap();
-                assertThat(rows.values()).hasSize(200).filteredOn(Objects::nonNull).hasSizeBetween(3, 8);
+                assertThat(rows.values())
+                        .hasSize(200)
+                        .filteredOn(Objects::nonNull)
+                        .hasSizeBetween(3, 8);
             }
         }
     }
@@ -166,7 +183,8 @@ class StreamJoinOperatorTest {
             try (var test = new TextDriver(topology, Map.of(), partitions)) {
                 for (int step = 0; step < 120; step++) {
                     long delayMs = random.nextInt(8) == 0 ? random.nextInt(60) : random.nextInt(4);
-                    var item = new Item(random.nextBoolean(), "k" + random.nextInt(6), "v" + step, 100 + step * 2 - delayMs);
+                    var item = new Item(
+                            random.nextBoolean(), "k" + random.nextInt(6), "v" + step, 100 + step * 2 - delayMs);
                     int partition = TextDriver.partitionOf(item.key(), partitions);
                     clocksMs[partition] = Math.max(clocksMs[partition], item.timeMs());
                     long endMs = item.timeMs() + (item.left() ? windows.afterMs() : windows.beforeMs());
@@ -177,11 +195,20 @@ class StreamJoinOperatorTest {
                 test.driver.endInput();
 
                 List<String> reportedLate = test.lines("late");
-                assertThat(reportedLate).as("seed %d", seed).doesNotHaveDuplicates().containsAll(late.stream().map(Item::line).toList());
+                assertThat(reportedLate)
+                        .as("seed %d", seed)
+                        .doesNotHaveDuplicates()
+                        .containsAll(late.stream().map(Item::line).toList());
                 List<Item> all = Stream.concat(items.stream(), late.stream()).toList();
                 items.removeIf(item -> reportedLate.contains(item.line()));
-                assertThat(test.lines("out")).as("seed %d", seed).doesNotHaveDuplicates().containsAll(results(items, windows)).isSubsetOf(results(all, windows));
-                assertThat(test.lines("unmatched")).as("seed %d", seed).doesNotHaveDuplicates()
+                assertThat(test.lines("out"))
+                        .as("seed %d", seed)
+                        .doesNotHaveDuplicates()
+                        .containsAll(results(items, windows))
+                        .isSubsetOf(results(all, windows));
+                assertThat(test.lines("unmatched"))
+                        .as("seed %d", seed)
+                        .doesNotHaveDuplicates()
                         .containsAll(alone(items, all, windows))
                         .isSubsetOf(alone(items, items, windows));
             }
@@ -189,7 +216,9 @@ class StreamJoinOperatorTest {
     }
 
     private static boolean arePartners(Item left, Item right, JoinWindows windows) {
-        return left.left() && !right.left() && left.key().equals(right.key())
+        return left.left()
+                && !right.left()
+                && left.key().equals(right.key())
                 && right.timeMs() >= left.timeMs() - windows.beforeMs()
                 && right.timeMs() <= left.timeMs() + windows.afterMs();
     }
@@ -198,13 +227,17 @@ class StreamJoinOperatorTest {
         return items.stream()
                 .flatMap(left -> items.stream()
                         .filter(right -> arePartners(left, right, windows))
-                        .map(right -> TextDriver.line(left.key(), both(left.value(), right.value()), Math.max(left.timeMs(), right.timeMs()))))
+                        .map(right -> TextDriver.line(
+                                left.key(),
+                                both(left.value(), right.value()),
+                                Math.max(left.timeMs(), right.timeMs()))))
                 .toList();
     }
 
     private static List<String> alone(List<Item> items, List<Item> others, JoinWindows windows) {
         return items.stream()
-                .filter(item -> others.stream().noneMatch(other -> arePartners(item, other, windows) || arePartners(other, item, windows)))
+                .filter(item -> others.stream()
+                        .noneMatch(other -> arePartners(item, other, windows) || arePartners(other, item, windows)))
                 .map(Item::line)
                 .toList();
     }

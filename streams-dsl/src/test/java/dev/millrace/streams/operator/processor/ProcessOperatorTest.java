@@ -1,32 +1,33 @@
 package dev.millrace.streams.operator.processor;
 
-import java.util.ArrayList;
-import dev.millrace.streams.processor.Cancellable;
-import java.util.function.Consumer;
-import java.time.Duration;
-import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.state.KeyValueIterator;
-import dev.millrace.streams.state.KeyValueStore;
-import java.util.List;
-import java.util.Map;
-import dev.millrace.streams.kstream.Materialized;
-import java.util.Objects;
-import dev.millrace.streams.processor.ProcessorContext;
-import dev.millrace.streams.processor.PunctuationType;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import dev.millrace.streams.StreamsBuilder;
-import org.junit.jupiter.api.Test;
-import dev.millrace.streams.testing.TestRecord;
-import dev.millrace.streams.processor.Record;
-import dev.millrace.streams.processor.Processor;
-import dev.millrace.streams.processor.RecordMetadata;
-import java.util.function.Function;
-import org.apache.kafka.common.header.Header;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.millrace.streams.operator.TextDriver.read;
 import static dev.millrace.streams.operator.TextDriver.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.operator.TextDriver;
+import dev.millrace.streams.processor.Cancellable;
+import dev.millrace.streams.processor.Processor;
+import dev.millrace.streams.processor.ProcessorContext;
+import dev.millrace.streams.processor.PunctuationType;
+import dev.millrace.streams.processor.Record;
+import dev.millrace.streams.processor.RecordMetadata;
+import dev.millrace.streams.state.KeyValueIterator;
+import dev.millrace.streams.state.KeyValueStore;
+import dev.millrace.streams.testing.TestRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.junit.jupiter.api.Test;
 
 class ProcessOperatorTest {
 
@@ -83,7 +84,8 @@ class ProcessOperatorTest {
             test.driver.crash();
             test.pipe("in", "a", "y", 2);
 
-            assertThat(test.driver.getKeyValueStore("rows").all()).containsExactly(KeyValue.pair("a", new Tally(2, List.of("x", "y"))));
+            assertThat(test.driver.getKeyValueStore("rows").all())
+                    .containsExactly(KeyValue.pair("a", new Tally(2, List.of("x", "y"))));
         }
     }
 
@@ -117,12 +119,15 @@ class ProcessOperatorTest {
     @Test
     void numbers_without_a_serde_are_iterated_in_their_order() {
         List<Long> keys = List.of(0L, 9L, 10L, 127L, 128L, 256L, 70_000L, 1L << 40);
-        add(context -> record -> keys.forEach(key -> context.<KeyValueStore<Long, Long>>getStateStore("rows").put(key, key)));
+        add(context -> record -> keys.forEach(
+                key -> context.<KeyValueStore<Long, Long>>getStateStore("rows").put(key, key)));
 
         try (var test = new TextDriver(builder)) {
             test.pipe("in", "a", "x", 0);
 
-            assertThat(test.driver.<Long, Long>getKeyValueStore("rows").all()).map(row -> row.key).isEqualTo(keys);
+            assertThat(test.driver.<Long, Long>getKeyValueStore("rows").all())
+                    .map(row -> row.key)
+                    .isEqualTo(keys);
         }
     }
 
@@ -130,7 +135,8 @@ class ProcessOperatorTest {
     void a_processor_sees_the_position_of_its_record_and_sets_headers_for_its_own_results_only() {
         add(context -> record -> {
             record.headers().add("seen", new byte[0]);
-            context.forward(record.withValue(context.recordMetadata().orElseThrow().toString()));
+            context.forward(
+                    record.withValue(context.recordMetadata().orElseThrow().toString()));
         });
         write(read(builder, "in"), "copy");
 
@@ -146,9 +152,16 @@ class ProcessOperatorTest {
 
     @Test
     void two_processors_share_a_store_by_its_name() {
-        add(context -> record -> context.<KeyValueStore<String, String>>getStateStore("rows").put(record.key(), record.value()));
-        write(read(builder, "queries").process(() -> new Scripted(context -> record -> context.forward(
-                record.withValue(context.<KeyValueStore<String, String>>getStateStore("rows").get(record.key())))), Materialized.as("rows")), "out");
+        add(context -> record ->
+                context.<KeyValueStore<String, String>>getStateStore("rows").put(record.key(), record.value()));
+        write(
+                read(builder, "queries")
+                        .process(
+                                () -> new Scripted(context -> record -> context.forward(
+                                        record.withValue(context.<KeyValueStore<String, String>>getStateStore("rows")
+                                                .get(record.key())))),
+                                Materialized.as("rows")),
+                "out");
 
         try (var test = new TextDriver(builder, Map.of(), 3)) {
             test.pipe("in", "a", "x", 1);
@@ -201,7 +214,9 @@ class ProcessOperatorTest {
     void a_punctuator_on_the_wall_clock_skips_missed_intervals_and_can_be_cancelled() {
         add(context -> {
             Cancellable schedule = context.schedule(
-                    TEN_MS, PunctuationType.WALL_CLOCK_TIME, timeMs -> context.forward(new Record<>("tick", "", timeMs)));
+                    TEN_MS,
+                    PunctuationType.WALL_CLOCK_TIME,
+                    timeMs -> context.forward(new Record<>("tick", "", timeMs)));
             return record -> schedule.cancel();
         });
 
@@ -221,13 +236,15 @@ class ProcessOperatorTest {
             return record -> {};
         });
 
-        assertThatThrownBy(() -> new TextDriver(builder)).hasMessageContaining("has no store 'row', only [rows]: pass Materialized.as(\"row\")");
+        assertThatThrownBy(() -> new TextDriver(builder))
+                .hasMessageContaining("has no store 'row', only [rows]: pass Materialized.as(\"row\")");
     }
 
     @Test
     void a_supplier_of_one_instance_is_refused() {
         var shared = new Scripted(context -> record -> {});
 
-        assertThatThrownBy(() -> read(builder, "in").process(() -> shared)).hasMessageContaining("returns the same instance twice");
+        assertThatThrownBy(() -> read(builder, "in").process(() -> shared))
+                .hasMessageContaining("returns the same instance twice");
     }
 }

@@ -1,24 +1,25 @@
 package dev.millrace.streams.operator.processor;
 
-import java.util.ArrayList;
-import java.time.Duration;
+import static dev.millrace.streams.operator.TextDriver.read;
+import static dev.millrace.streams.operator.TextDriver.write;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.Timers;
+import dev.millrace.streams.operator.TextDriver;
 import dev.millrace.streams.processor.FixedKeyProcessor;
 import dev.millrace.streams.processor.FixedKeyProcessorContext;
 import dev.millrace.streams.processor.FixedKeyRecord;
+import dev.millrace.streams.processor.TimerStore;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.serialization.Serdes;
-import java.util.stream.Stream;
-import dev.millrace.streams.StreamsBuilder;
-import org.junit.jupiter.api.Test;
-import dev.millrace.streams.processor.TimerStore;
-import dev.millrace.streams.kstream.Timers;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.millrace.streams.operator.TextDriver.read;
-import static dev.millrace.streams.operator.TextDriver.write;
-import dev.millrace.streams.operator.TextDriver;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
 
 class TimerServiceTest {
 
@@ -109,7 +110,8 @@ class TimerServiceTest {
 
     @Test
     void a_failed_callback_does_not_drop_the_record_that_moved_the_time() {
-        try (var test = start(Timers.onEventTime("alarms"), Map.of("processing.exception.handler", "log-and-continue"))) {
+        try (var test =
+                start(Timers.onEventTime("alarms"), Map.of("processing.exception.handler", "log-and-continue"))) {
             test.pipe("in", "bad", "5", 0);
             test.pipe("in", "a", null, 9);
 
@@ -120,7 +122,10 @@ class TimerServiceTest {
 
     @Test
     void timers_fire_exactly_once_and_in_order_through_crashes_and_rebalances() {
-        write(read(builder, "in").processValues(Alarms::new, Timers.onEventTime("alarms").withKeySerde(Serdes.String())), "out");
+        write(
+                read(builder, "in")
+                        .processValues(Alarms::new, Timers.onEventTime("alarms").withKeySerde(Serdes.String())),
+                "out");
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new Random(seed);
             int partitions = 1 + seed % 3;
@@ -142,7 +147,8 @@ class TimerServiceTest {
                     model.fire(Long.MAX_VALUE);
                     assertThat(lines)
                             .as("seed %d", seed)
-                            .filteredOn(line -> models.get(TextDriver.partitionOf(line.split("=")[0], partitions)).equals(model))
+                            .filteredOn(line -> models.get(TextDriver.partitionOf(line.split("=")[0], partitions))
+                                    .equals(model))
                             .isEqualTo(model.lines);
                 }
             }
