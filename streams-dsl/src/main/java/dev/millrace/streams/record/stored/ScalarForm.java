@@ -32,9 +32,12 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
     /** In the order of their tags. */
     private static final List<ScalarForm<?>> ALL = List.of(
             new ScalarForm<>(
-                    0x90, Integer.class, (value, out) -> out.writeLong(value.longValue()), BinaryInput::readInt),
-            new ScalarForm<>(
-                    0x91, Short.class, (value, out) -> out.writeLong(value.longValue()), in -> (short) in.readInt()),
+                    0x90,
+                    Integer.class,
+                    (value, out) -> OrderedNumbers.write(value.longValue(), out),
+                    OrderedNumbers::readInt),
+            new ScalarForm<>(0x91, Short.class, (value, out) -> OrderedNumbers.write(value.longValue(), out), in ->
+                    (short) OrderedNumbers.readInt(in)),
             new ScalarForm<>(0x92, Byte.class, (value, out) -> out.writeByte(value), in -> (byte) in.readByte()),
             new ScalarForm<>(
                     0x93, Boolean.class, (value, out) -> out.writeByte(value ? 1 : 0), in -> in.readByte() != 0),
@@ -69,22 +72,22 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
                     0x9B,
                     Instant.class,
                     (value, out) -> writePair(value.getEpochSecond(), value.getNano(), out),
-                    in -> Instant.ofEpochSecond(in.readLong(), in.readLong())),
+                    in -> Instant.ofEpochSecond(OrderedNumbers.read(in), OrderedNumbers.read(in))),
             new ScalarForm<>(
                     0x9C,
                     Duration.class,
                     (value, out) -> writePair(value.getSeconds(), value.getNano(), out),
-                    in -> Duration.ofSeconds(in.readLong(), in.readLong())),
+                    in -> Duration.ofSeconds(OrderedNumbers.read(in), OrderedNumbers.read(in))),
             new ScalarForm<>(
                     0x9D,
                     LocalDate.class,
-                    (value, out) -> out.writeLong(value.toEpochDay()),
-                    in -> LocalDate.ofEpochDay(in.readLong())),
+                    (value, out) -> OrderedNumbers.write(value.toEpochDay(), out),
+                    in -> LocalDate.ofEpochDay(OrderedNumbers.read(in))),
             new ScalarForm<>(
                     0x9E,
                     LocalTime.class,
-                    (value, out) -> out.writeLong(value.toNanoOfDay()),
-                    in -> LocalTime.ofNanoOfDay(in.readLong())),
+                    (value, out) -> OrderedNumbers.write(value.toNanoOfDay(), out),
+                    in -> LocalTime.ofNanoOfDay(OrderedNumbers.read(in))),
             new ScalarForm<>(0x9F, LocalDateTime.class, ScalarForm::writeLocal, ScalarForm::readLocal),
             new ScalarForm<>(0xA0, OffsetDateTime.class, ScalarForm::writeWithOffset, ScalarForm::readWithOffset),
             new ScalarForm<>(
@@ -92,7 +95,9 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
                     OffsetTime.class,
                     (value, out) -> writePair(
                             value.toLocalTime().toNanoOfDay(), value.getOffset().getTotalSeconds(), out),
-                    in -> OffsetTime.of(LocalTime.ofNanoOfDay(in.readLong()), ZoneOffset.ofTotalSeconds(in.readInt()))),
+                    in -> OffsetTime.of(
+                            LocalTime.ofNanoOfDay(OrderedNumbers.read(in)),
+                            ZoneOffset.ofTotalSeconds(OrderedNumbers.readInt(in)))),
             new ScalarForm<>(
                     0xA2,
                     ZonedDateTime.class,
@@ -107,21 +112,25 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
                     Period.class,
                     (value, out) -> {
                         writePair(value.getYears(), value.getMonths(), out);
-                        out.writeLong(value.getDays());
+                        OrderedNumbers.write(value.getDays(), out);
                     },
-                    in -> Period.of(in.readInt(), in.readInt(), in.readInt())),
+                    in -> Period.of(
+                            OrderedNumbers.readInt(in), OrderedNumbers.readInt(in), OrderedNumbers.readInt(in))),
             new ScalarForm<>(
-                    0xA5, Year.class, (value, out) -> out.writeLong(value.getValue()), in -> Year.of(in.readInt())),
+                    0xA5,
+                    Year.class,
+                    (value, out) -> OrderedNumbers.write(value.getValue(), out),
+                    in -> Year.of(OrderedNumbers.readInt(in))),
             new ScalarForm<>(
                     0xA6,
                     YearMonth.class,
                     (value, out) -> writePair(value.getYear(), value.getMonthValue(), out),
-                    in -> YearMonth.of(in.readInt(), in.readInt())),
+                    in -> YearMonth.of(OrderedNumbers.readInt(in), OrderedNumbers.readInt(in))),
             new ScalarForm<>(
                     0xA7,
                     MonthDay.class,
                     (value, out) -> writePair(value.getMonthValue(), value.getDayOfMonth(), out),
-                    in -> MonthDay.of(in.readInt(), in.readInt())));
+                    in -> MonthDay.of(OrderedNumbers.readInt(in), OrderedNumbers.readInt(in))));
 
     static @Nullable ScalarForm<?> of(Class<?> type) {
         return ALL.stream()
@@ -146,19 +155,19 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
     private static void writeDecimal(BigDecimal value, BinaryOutput out) {
         BigInteger digits = value.unscaledValue();
         boolean small = digits.bitLength() < Long.SIZE;
-        out.writeLong(value.scale() * 2L + (small ? 0 : 1));
+        OrderedNumbers.write(value.scale() * 2L + (small ? 0 : 1), out);
         if (small) {
-            out.writeLong(digits.longValue());
+            OrderedNumbers.write(digits.longValue(), out);
         } else {
             out.writeBytes(digits.toByteArray());
         }
     }
 
     private static BigDecimal readDecimal(BinaryInput in) {
-        long head = in.readLong();
+        long head = OrderedNumbers.read(in);
         int scale = (int) (head >> 1);
         return (head & 1) == 0
-                ? BigDecimal.valueOf(in.readLong(), scale)
+                ? BigDecimal.valueOf(OrderedNumbers.read(in), scale)
                 : new BigDecimal(new BigInteger(in.readBytes()), scale);
     }
 
@@ -167,16 +176,16 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
     }
 
     private static LocalDateTime readLocal(BinaryInput in) {
-        return LocalDateTime.ofEpochSecond(in.readLong(), in.readInt(), ZoneOffset.UTC);
+        return LocalDateTime.ofEpochSecond(OrderedNumbers.read(in), OrderedNumbers.readInt(in), ZoneOffset.UTC);
     }
 
     private static void writeWithOffset(OffsetDateTime value, BinaryOutput out) {
         writeLocal(value.toLocalDateTime(), out);
-        out.writeLong(value.getOffset().getTotalSeconds());
+        OrderedNumbers.write(value.getOffset().getTotalSeconds(), out);
     }
 
     private static OffsetDateTime readWithOffset(BinaryInput in) {
-        return readLocal(in).atOffset(ZoneOffset.ofTotalSeconds(in.readInt()));
+        return readLocal(in).atOffset(ZoneOffset.ofTotalSeconds(OrderedNumbers.readInt(in)));
     }
 
     private static void writeZone(ZoneId zone, BinaryOutput out) {
@@ -184,7 +193,7 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
     }
 
     private static void writePair(long first, long second, BinaryOutput out) {
-        out.writeLong(first);
-        out.writeLong(second);
+        OrderedNumbers.write(first, out);
+        OrderedNumbers.write(second, out);
     }
 }

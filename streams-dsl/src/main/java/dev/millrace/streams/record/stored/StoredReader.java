@@ -52,7 +52,7 @@ final class StoredReader implements Deserializer<Object> {
             case Tag.NULL -> null;
             case Tag.TEXT -> fit(in.readString(), type);
             case Tag.UTF16_TEXT -> fit(readUtf16(in), type);
-            case Tag.LONG -> readLong(in.readLong(), type);
+            case Tag.LONG -> readLong(OrderedNumbers.read(in), type);
             default ->
                 fit(
                         tag >= Tag.FIRST_SCALAR
@@ -146,7 +146,7 @@ final class StoredReader implements Deserializer<Object> {
             case Tag.NULL -> {}
             case Tag.TEXT -> in.skip(in.readLength());
             case Tag.UTF16_TEXT -> readUtf16(in);
-            case Tag.LONG -> in.readLong();
+            case Tag.LONG -> OrderedNumbers.read(in);
             case Tag.ENUM -> {
                 in.skip(in.readLength());
                 in.skip(in.readLength());

@@ -81,7 +81,7 @@ final class StoredWriter implements Serializer<Object> {
 
     private static void writeLong(long number, BinaryOutput out) {
         out.writeByte(Tag.LONG);
-        out.writeLong(number);
+        OrderedNumbers.write(number, out);
     }
 
     private static void writeText(String text, BinaryOutput out) {

@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
@@ -179,10 +180,29 @@ class InferredSerdeTest {
     @Test
     void never_changes_the_stored_form() {
         assertThat(write(keys, "Größe")).isEqualTo("Größe".getBytes(StandardCharsets.UTF_8));
-        assertThat(write(keys, List.of(-2L, 1, "a"))).asHexString().isEqualTo("880683039002810261");
+        assertThat(write(keys, List.of(-2L, 1, "a"))).asHexString().isEqualTo("8806837E9081810261");
         assertThat(write(keys, new Window(0, 1)))
                 .asHexString()
-                .endsWith("57696E646F77" + "8F55799F8300" + "B133FC008302" + "00");
+                .endsWith("57696E646F77" + "8F55799F8380" + "B133FC008381" + "00");
+    }
+
+    @Test
+    void sorts_whole_numbers_by_their_bytes() {
+        List<Long> numbers = LongStream.concat(
+                        LongStream.range(-300, 300),
+                        LongStream.range(9, Long.SIZE)
+                                .flatMap(bit ->
+                                        LongStream.of(1L << bit, (1L << bit) - 1, -(1L << bit), -(1L << bit) - 1)))
+                .sorted()
+                .boxed()
+                .toList();
+
+        assertThat(numbers.stream()
+                        .map(number -> write(keys, number))
+                        .sorted(Arrays::compareUnsigned)
+                        .map(bytes -> read(keys, bytes))
+                        .toList())
+                .isEqualTo(numbers);
     }
 
     @Test

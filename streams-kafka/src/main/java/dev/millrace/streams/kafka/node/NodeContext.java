@@ -1,5 +1,4 @@
 package dev.millrace.streams.kafka.node;
-import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 
 import dev.millrace.streams.operator.Punctuations;
 import dev.millrace.streams.operator.Punctuations.Schedule;
@@ -15,6 +14,7 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.errors.ErrorHandlerContext;
+import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.internals.DefaultErrorHandlerContext;
 import org.apache.kafka.streams.processor.Cancellable;
@@ -51,7 +51,12 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
     private final TaskStores stores;
     private final ProcessingExceptionHandler punctuationHandler;
 
-    NodeContext(TaskId id, NodeEnvironment environment, TaskSetup setup, TaskStores stores, ProcessingExceptionHandler punctuationHandler) {
+    NodeContext(
+            TaskId id,
+            NodeEnvironment environment,
+            TaskSetup setup,
+            TaskStores stores,
+            ProcessingExceptionHandler punctuationHandler) {
         super(id, environment.topology().config(), environment.metrics(), environment.cache());
         this.stores = stores;
         this.punctuationHandler = punctuationHandler;

@@ -1,0 +1,49 @@
+package dev.millrace.streams.record.stored;
+
+import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.streams.record.BinaryOutput;
+
+/**
+ * Writes whole numbers so that their unsigned bytes sort as the numbers do, which a range of a store's keys depends on. A small number is one byte. The
+ * eight highest and the eight lowest bytes tell the length of a larger positive or negative one, which follows with its highest byte first.
+ */
+final class OrderedNumbers {
+
+    private static final int ZERO = 0x80;
+    private static final int SMALL_MAX = 0x7F - Long.BYTES;
+    private static final int SMALL_MIN = -SMALL_MAX - 1;
+
+    private OrderedNumbers() {}
+
+    static void write(long number, BinaryOutput out) {
+        if (number >= SMALL_MIN && number <= SMALL_MAX) {
+            out.writeByte(ZERO + (int) number);
+            return;
+        }
+        int length = Long.BYTES - Long.numberOfLeadingZeros(number < 0 ? ~number : number) / Byte.SIZE;
+        out.writeByte(ZERO + (number < 0 ? SMALL_MIN - length : SMALL_MAX + length));
+        for (int index = length - 1; index >= 0; index--) {
+            out.writeByte((int) (number >> (Byte.SIZE * index)));
+        }
+    }
+
+    static long read(BinaryInput in) {
+        int head = in.readByte() - ZERO;
+        if (head >= SMALL_MIN && head <= SMALL_MAX) {
+            return head;
+        }
+        long number = head < 0 ? -1 : 0;
+        for (int left = head < 0 ? SMALL_MIN - head : head - SMALL_MAX; left > 0; left--) {
+            number = (number << Byte.SIZE) | in.readByte();
+        }
+        return number;
+    }
+
+    static int readInt(BinaryInput in) {
+        long number = read(in);
+        if (number != (int) number) {
+            throw BinaryInput.damaged();
+        }
+        return (int) number;
+    }
+}
