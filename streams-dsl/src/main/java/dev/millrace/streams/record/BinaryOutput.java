@@ -5,8 +5,6 @@ import java.util.Arrays;
 /** Collects bytes. Whole numbers, lengths and floating-point numbers have Avro's binary encoding. */
 public final class BinaryOutput {
 
-    private static final int VARINT_BYTES_MAX = 10;
-
     private byte[] bytes;
     private int size;
 
@@ -21,7 +19,7 @@ public final class BinaryOutput {
 
     /** Writes a zigzag varint. */
     public void writeLong(long value) {
-        reserve(VARINT_BYTES_MAX);
+        reserve(sizeOf(value));
         long rest = (value << 1) ^ (value >> 63);
         for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
             bytes[size++] = (byte) (rest | 0x80);
@@ -49,8 +47,14 @@ public final class BinaryOutput {
         size += value.length;
     }
 
+    /** Returns the bytes. Nothing may be written afterwards. */
     public byte[] toBytes() {
-        return Arrays.copyOf(bytes, size);
+        return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+    }
+
+    /** Returns the number of bytes that {@link #writeLong} writes. */
+    public static int sizeOf(long value) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(value ^ (value >> 63))) / 7 + 1;
     }
 
     /** Returns whether UTF-8 can hold a text: it has no half of a surrogate pair. */

@@ -1,6 +1,5 @@
 package dev.millrace.streams.record;
 
-import java.lang.invoke.MethodType;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -8,6 +7,7 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -15,6 +15,24 @@ import java.util.stream.Collectors;
 public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
 
     public static final DeclaredType ANY = of(Object.class);
+
+    private static final Map<Class<?>, Class<?>> WRAPPERS = Map.of(
+            boolean.class,
+            Boolean.class,
+            char.class,
+            Character.class,
+            byte.class,
+            Byte.class,
+            short.class,
+            Short.class,
+            int.class,
+            Integer.class,
+            long.class,
+            Long.class,
+            float.class,
+            Float.class,
+            double.class,
+            Double.class);
 
     public static DeclaredType of(Class<?> raw) {
         return new DeclaredType(raw, List.of());
@@ -42,7 +60,7 @@ public record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
 
     /** Returns the class of the values: for a primitive, its wrapper. */
     public Class<?> boxed() {
-        return raw.isPrimitive() ? MethodType.methodType(raw).wrap().returnType() : raw;
+        return raw.isPrimitive() ? WRAPPERS.getOrDefault(raw, raw) : raw;
     }
 
     /** Returns the type inside an {@link Optional}, else this type. */

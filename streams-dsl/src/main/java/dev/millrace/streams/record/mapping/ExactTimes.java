@@ -118,6 +118,9 @@ final class ExactTimes {
     /** Parses ISO 8601, also with a blank for the T. */
     private static Object parse(String given) {
         String text = given.strip();
+        if (UsualTimestamp.matches(text)) {
+            return UsualTimestamp.parse(text);
+        }
         int colon = text.indexOf(':');
         if (colon < 0) {
             return LocalDate.parse(text);

@@ -92,7 +92,7 @@ public final class Shapes {
             Duration.class, text("Interval", Object::toString));
 
     private final boolean readable;
-    private final Set<Class<?>> enclosing = new HashSet<>();
+    private final Set<DeclaredType> enclosing = new HashSet<>();
 
     private Shapes(boolean readable) {
         this.readable = readable;
@@ -143,7 +143,7 @@ public final class Shapes {
     }
 
     private Shape.Struct struct(DeclaredType type) {
-        if (type.arguments().isEmpty() && !enclosing.add(type.raw())) {
+        if (!enclosing.add(type)) {
             throw new UnfitValueException(
                     type + " contains itself, which a schema can't describe: give the topic a serde");
         }
@@ -158,7 +158,7 @@ public final class Shapes {
                     shape(mapping.type(index)),
                     value -> record.get(value, component)));
         }
-        enclosing.remove(type.raw());
+        enclosing.remove(type);
         return new Shape.Struct(type.raw().getSimpleName(), fields);
     }
 

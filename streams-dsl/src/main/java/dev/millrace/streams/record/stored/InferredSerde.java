@@ -1,5 +1,6 @@
 package dev.millrace.streams.record.stored;
 
+import java.util.List;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.serialization.Serializer;
  */
 public final class InferredSerde implements Serde<Object> {
 
-    private static final InferredSerde PLACEHOLDER = new InferredSerde(StoredClasses.ofCaller(), false);
+    private static final InferredSerde PLACEHOLDER = new InferredSerde(new StoredClasses(List.of()), false);
 
     private final StoredWriter writer;
     private final StoredReader reader;

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class StoredWriter implements Serializer<Object> {
 
     private static final int TYPICAL_BYTES = 128;
-    private static final int LONG_BYTES_MAX = 11;
 
     private static final ClassValue<Optional<ScalarForm<?>>> SCALARS = new ClassValue<>() {
         @Override
@@ -50,7 +49,7 @@ final class StoredWriter implements Serializer<Object> {
     }
 
     private byte[] bytesOf(@Nullable Object value, int depth) {
-        var out = new BinaryOutput(value instanceof Long ? LONG_BYTES_MAX : TYPICAL_BYTES);
+        var out = new BinaryOutput(value instanceof Long number ? 1 + BinaryOutput.sizeOf(number) : TYPICAL_BYTES);
         write(value, out, depth);
         return out.toBytes();
     }

@@ -179,6 +179,9 @@ class RecordSerdeTest {
             java.time.Instant       | "2024-03-01T10:00"           | 2024-03-01T10:00:00Z
             java.time.Instant       | 1709287200000                | 2024-03-01T10:00:00Z
             java.time.Instant       | 1709287200000000             |
+            java.time.Instant       | "2024-03-01 10:00:00.12"     | 2024-03-01T10:00:00.120Z
+            java.time.Instant       | "2023-02-29T10:00:00Z"       |
+            java.time.Instant       | "2024-03-01T10:00:00.0000000001Z" |
             java.time.Instant       | "infinity"                   |
             java.time.LocalDate     | 19783                        | 2024-03-01
             java.time.LocalDate     | "2024-02-30"                 |
