@@ -53,7 +53,7 @@ record ForeignKeyJoin<K>(
         TableStage<K, ?> rows = TableKeys.areWindowed(left.node())
                 ? left.materialize(name + "-left", Materialized.with(null, null), false)
                 : left;
-        TableStage<?, ?> partners = TableKeys.partitionedByKey(right, name + "-right");
+        TableStage<?, ?> partners = partitionedByKey(right);
         var join = new ForeignKey(
                 extractor,
                 keepsLeft,
@@ -79,5 +79,9 @@ record ForeignKeyJoin<K>(
         var step = new ForeignKeyStep.Result(join, rows.node(), Erased.joiner(joiner), table);
         PlanNode result = graph.add(name + "-result", step, responses, subscribe);
         return new TableStage<>(graph, result, left.keySerde(), kept.valueSerde(), kept.storeName());
+    }
+
+    private static <KO> TableStage<KO, ?> partitionedByKey(TableStage<KO, ?> table) {
+        return table.partitionedByKey(TableKeys.storedSerde(table), false);
     }
 }

@@ -23,8 +23,8 @@ final class TableJoin {
             JoinType type,
             @Nullable Named named,
             @Nullable Materialized<K, VR> materialized) {
-        TableStage<K, ?> left = table.partitionedByKey(other.keySerde());
-        TableStage<K, ?> right = other.partitionedByKey(left.keySerde());
+        TableStage<K, ?> left = table.partitionedByKey(other.keySerde(), TableKeys.areWindowed(other.node()));
+        TableStage<K, ?> right = other.partitionedByKey(left.keySerde(), TableKeys.areWindowed(left.node()));
         TopologyGraph graph = left.graph();
         String storeName = materialized == null ? null : graph.storeNameOf(materialized, MERGE);
         String name = graph.numberedNameOr(named, MERGE);

@@ -1,6 +1,5 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
@@ -18,7 +17,7 @@ final class TableKeys {
 
     /** Returns whether the keys have a window. Such a row is in the partition of its key without the window. */
     static boolean areWindowed(PlanNode table) {
-        return origins(table).anyMatch(node -> node.step() instanceof WindowStep);
+        return origins(table).anyMatch(node -> node.step() instanceof WindowStep.Aggregate);
     }
 
     /** Returns the key serde for a store of the table's rows. The default serde knows no windows. */
@@ -38,18 +37,6 @@ final class TableKeys {
      */
     static boolean differ(@Nullable Serde<?> one, @Nullable Serde<?> other) {
         return one != null && other != null && (one instanceof InferredSerde) != (other instanceof InferredSerde);
-    }
-
-    /** Returns the table, or else a copy whose rows are in the partitions of their whole keys. */
-    static <K, V> TableStage<K, V> partitionedByKey(TableStage<K, V> table, String name) {
-        if (!areWindowed(table.node())) {
-            return table.partitionedByKey(table.keySerde());
-        }
-        Serde<K> keys = storedSerde(table);
-        PlanNode source = table.graph()
-                .through(
-                        table.node(), new Step.Sink(name + TopologyGraph.REPARTITION_SUFFIX, keys, table.valueSerde()));
-        return TableStage.stored(table.graph(), source, name, name, Materialized.with(keys, table.valueSerde()));
     }
 
     /** Returns the node and those that its keys come from, back to a topic. */

@@ -161,14 +161,22 @@ record TableStage<K, V>(
         return !TopN.hasRanksAsKeys(node);
     }
 
-    /** Returns this table for a join: itself, or else a copy whose rows are in the partitions of their keys as the serde writes them. */
-    TableStage<K, V> partitionedByKey(@Nullable Serde<K> keys) {
-        if (isPartitionedByKey()) {
+    /**
+     * Returns this table for a join: itself, or else a copy whose rows are in the partitions of their keys as the serde writes them.
+     *
+     * @param windowsApart whether the other side is in the partitions of its keys without their windows, as windowed aggregates are
+     */
+    TableStage<K, V> partitionedByKey(@Nullable Serde<K> keys, boolean windowsApart) {
+        if (isPartitionedByKey() && (windowsApart || !TableKeys.areWindowed(node))) {
             return this;
         }
         String name = graph.nextName("KTABLE-BY-KEY-");
         PlanNode source = graph.repartition(node, new Repartition(name, keys, valueSerde, null));
         return stored(graph, source, name, name, Materialized.with(keys, valueSerde));
+    }
+
+    TableStage<K, V> partitionedByKey(@Nullable Serde<K> keys) {
+        return partitionedByKey(keys, true);
     }
 
     private KTable<K, V> filtered(
