@@ -1,5 +1,6 @@
 package dev.millrace.streams;
 
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
@@ -99,6 +100,42 @@ public final class StreamsBuilder {
 
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
         return graph.table(topic, consumed, materialized);
+    }
+
+    /** Reads a topic as a global table of classes. */
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<K> keyClass, Class<V> valueClass) {
+        return globalTable(topic, keyClass, valueClass, Materialized.with(null, null));
+    }
+
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<K> keyClass, Class<V> valueClass, Materialized<K, V> materialized) {
+        return TypedSources.globalTable(graph, topic, keyClass, valueClass, materialized);
+    }
+
+    /** Reads a topic as a global table whose keys are a part of the values. Name the store differently when the function changes. */
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
+        return globalTable(topic, valueClass, key, Materialized.with(null, null));
+    }
+
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<V> valueClass, Function<? super V, ? extends K> key, Materialized<K, V> materialized) {
+        return TypedSources.globalTable(graph, topic, valueClass, key, materialized);
+    }
+
+    /** Reads a topic as a global table, with the application's default serdes. */
+    public <K, V> GlobalKTable<K, V> globalTable(String topic) {
+        return globalTable(topic, Consumed.with(null, null));
+    }
+
+    /** Reads all partitions of a topic on each instance, to their ends before any other record is processed. */
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed) {
+        return globalTable(topic, consumed, Materialized.with(null, null));
+    }
+
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Materialized<K, V> materialized) {
+        return globalTable(topic, Consumed.with(null, null), materialized);
+    }
+
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+        return graph.globalTable(topic, consumed, materialized);
     }
 
     /**

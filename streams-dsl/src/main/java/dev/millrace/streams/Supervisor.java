@@ -1,5 +1,7 @@
 package dev.millrace.streams;
 
+import dev.millrace.streams.runtime.GlobalState;
+import dev.millrace.streams.runtime.GlobalThread;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication.Event;
@@ -152,8 +154,7 @@ final class Supervisor implements StreamThread.Listener {
             if (renamed != null) {
                 Engine made = engines.apply(frontEnd.withNames(renamed));
                 engine = made;
-                frontEnd.open(identity.id(), this::closing, this::fail);
-                supervise(made);
+                runEngine(made);
             }
         } catch (InterruptedException e) {
             LOG.warn("Closing was interrupted: application={}", settings.applicationId());
@@ -168,6 +169,20 @@ final class Supervisor implements StreamThread.Listener {
             } finally {
                 ended.countDown();
             }
+        }
+    }
+
+    private void runEngine(Engine made) throws InterruptedException {
+        GlobalState stores = frontEnd.globalState(made);
+        try (GlobalThread global = stores == null ? null : new GlobalThread(made, stores)) {
+            if (global != null) {
+                global.start(this::closing, cause -> {
+                    frontEnd.onGlobalState(cause);
+                    fail(cause);
+                });
+            }
+            frontEnd.onGlobalState(null);
+            supervise(made);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.streams;
 
+import java.util.LinkedHashSet;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopologyPlan;
 import java.util.ArrayList;
@@ -55,9 +56,11 @@ public final class Topology {
         return plan.describe();
     }
 
-    /** Returns the topics that the topology reads and that must exist before it runs. */
+    /** Returns the topics that the topology reads and that must exist before it runs, including those of global tables. */
     public Set<String> sourceTopics() {
-        return plan.externalSourceTopics();
+        var topics = new LinkedHashSet<>(plan.externalSourceTopics());
+        topics.addAll(plan.globalSubTopology().sourceTopics());
+        return topics;
     }
 
     /** Returns the topics that the topology writes to, without the application's internal topics. */

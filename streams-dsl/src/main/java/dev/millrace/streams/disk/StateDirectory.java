@@ -73,6 +73,11 @@ public final class StateDirectory {
         return open(URLEncoder.encode(store, StandardCharsets.UTF_8) + "~unlogged", task);
     }
 
+    /** Opens the global table of a topic. It belongs to no task that an assignment knows. */
+    public DiskStorage openGlobal(String topic) {
+        return open(topic + "~global", new TaskId(-1, 0));
+    }
+
     /** Returns the tasks that have state here, each with the sum of its tables' offsets. */
     public Map<TaskId, Long> offsetSums() {
         var sums = new TreeMap<TaskId, Long>();

@@ -22,6 +22,9 @@ public interface OperatorSetup {
     /** Returns the operator of a table in the same task that comes earlier in the program. */
     TableOperator table(PlanNode node);
 
+    /** Returns the rows of a global table. */
+    TableLookup globalTable(PlanNode node);
+
     /** Returns the operator of a parent that is a table. */
     TableOperator parentTable(int parent);
 

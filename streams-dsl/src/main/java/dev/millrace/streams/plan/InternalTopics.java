@@ -52,6 +52,11 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
     }
 
     @Override
+    public Set<String> globalTopics() {
+        return plan.globalSubTopology().sourceTopics();
+    }
+
+    @Override
     public Set<String> repartitionTopics() {
         return plan.repartitionTopics().keySet().stream().map(this::physical).collect(Collectors.toSet());
     }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import java.util.List;
@@ -47,4 +48,18 @@ public sealed interface JoinStep extends Step {
      * @param waiting identifies the records that have had no partner so far
      */
     record SideStores(StoreSpec records, StoreSpec waiting) {}
+
+    /** Looks each record up in a global table, under the key that the selector returns. */
+    record WithGlobalTable(
+            PlanNode table,
+            KeyValueMapper<Object, Object, Object> keySelector,
+            ValueJoinerWithKey<Object, Object, Object, Object> joiner,
+            boolean left)
+            implements JoinStep {
+
+        @Override
+        public boolean isJoin() {
+            return false;
+        }
+    }
 }

@@ -17,8 +17,8 @@ final class PlanDescription {
     private final Comparator<PlanNode> biggestFirst =
             Comparator.<PlanNode>comparingInt(this::size).reversed().thenComparing(PlanNode::name);
 
-    private PlanDescription(TopologyPlan plan) {
-        for (SubTopology sub : plan.subTopologies()) {
+    private PlanDescription(List<SubTopology> subs) {
+        for (SubTopology sub : subs) {
             for (PlanNode node : sub.nodes()) {
                 children.put(node, new ArrayList<>());
                 node.parents().forEach(parent -> childrenOf(parent).add(node));
@@ -27,14 +27,16 @@ final class PlanDescription {
     }
 
     static String of(TopologyPlan plan) {
-        var description = new PlanDescription(plan);
+        List<SubTopology> subs = Stream.concat(plan.subTopologies().stream(), plan.globalTables().stream()).toList();
+        var description = new PlanDescription(subs);
         var text = new StringBuilder("Topologies:\n ");
-        for (SubTopology sub : plan.subTopologies()) {
-            text.append("  Sub-topology: ").append(sub.id()).append('\n');
+        for (SubTopology sub : subs) {
+            boolean global = plan.globalTables().contains(sub);
+            text.append("  Sub-topology: ").append(sub.id()).append(global ? " for global store (will not generate tasks)\n" : "\n");
             sub.nodes().stream().sorted(description.biggestFirst).forEach(node -> text.append("    ")
                     .append(description.node(node))
                     .append('\n'));
-            text.append('\n');
+            text.append(global ? "" : "\n");
         }
         return text.toString();
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Step
         permits Step.Source,
                 Step.Sink,
-                Step.SideStream,
+                Step.SideStream, Step.GlobalTable,
                 StreamStep,
                 TableStep,
                 WindowStep,
@@ -51,6 +51,15 @@ public sealed interface Step
 
     /** Starts a stream of the records that its parent can't use. */
     record SideStream(Side side) implements Step {}
+
+    /** Keeps the latest value of each key of a topic, on each instance. It has no child. */
+    record GlobalTable(String topic, StoreSpec store) implements Step {
+
+        @Override
+        public List<StoreSpec> stores() {
+            return List.of(store);
+        }
+    }
 
     /** Returns the stores that this step writes. */
     default List<StoreSpec> stores() {

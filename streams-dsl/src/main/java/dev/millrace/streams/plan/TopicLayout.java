@@ -15,6 +15,11 @@ public interface TopicLayout {
     /** Returns the input topics that must exist while the application runs. */
     Set<String> externalInputs();
 
+    /** Returns the topics of global tables that the start waits for. No task reads them. */
+    default Set<String> globalTopics() {
+        return Set.of();
+    }
+
     /** Returns patterns of further input topics, which may come and go. */
     default List<Pattern> inputPatterns() {
         return List.of();

@@ -1,5 +1,8 @@
 package dev.millrace.streams.plan;
 
+import java.util.stream.Collectors;
+import dev.millrace.streams.errors.TopologyException;
+import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -7,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A complete topology as data. Internal topics are named without the application's id; {@link InternalTopics} adds it. */
+/**
+ * A complete topology as data. Internal topics are named without the application's id; {@link InternalTopics} adds it.
+ *
+ * @param globalTables from a source to a table each; they have no tasks
+ */
 public record TopologyPlan(
-        List<SubTopology> subTopologies, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
+        List<SubTopology> subTopologies, List<SubTopology> globalTables, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
 
     public static TopologyPlan of(
             List<PlanNode> nodes, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
@@ -26,13 +33,42 @@ public record TopologyPlan(
                     .add(node);
         }
         var subTopologies = new ArrayList<SubTopology>();
-        for (List<PlanNode> members : grouped.values()) {
+        var globalTables = new ArrayList<SubTopology>();
+        Map<Boolean, List<List<PlanNode>>> byGlobal = grouped.values().stream()
+                .collect(Collectors.partitioningBy(members -> members.get(members.size() - 1).step() instanceof Step.GlobalTable));
+        for (List<PlanNode> members : requireNonNull(byGlobal.get(false))) {
             subTopologies.add(new SubTopology(subTopologies.size(), List.copyOf(members)));
         }
-        return new TopologyPlan(List.copyOf(subTopologies), Map.copyOf(repartitionTopics), time);
+        for (List<PlanNode> members : requireNonNull(byGlobal.get(true))) {
+            globalTables.add(new SubTopology(subTopologies.size() + globalTables.size(), List.copyOf(members)));
+        }
+        var plan = new TopologyPlan(List.copyOf(subTopologies), List.copyOf(globalTables), Map.copyOf(repartitionTopics), time);
+        plan.requireOwnGlobalTopics();
+        return plan;
     }
 
-    /** Returns the topics that must exist before the application starts. */
+    private void requireOwnGlobalTopics() {
+        Set<String> read = externalSourceTopics();
+        for (SubTopology table : globalTables) {
+            if (!read.addAll(table.sourceTopics())) {
+                throw new TopologyException("Topic '" + String.join("", table.sourceTopics())
+                        + "' is read twice, once as a global table: read it once and use the table twice.");
+            }
+        }
+    }
+
+    /** Returns a sub-topology, or the {@link #globalSubTopology}, by its id. */
+    public SubTopology subTopology(int id) {
+        return id < subTopologies.size() ? subTopologies.get(id) : globalSubTopology();
+    }
+
+    /** Returns the nodes of all global tables, which one task of each instance runs. */
+    public SubTopology globalSubTopology() {
+        return new SubTopology(
+                subTopologies.size(), globalTables.stream().flatMap(table -> table.nodes().stream()).toList());
+    }
+
+    /** Returns the topics that tasks read and that must exist before the application starts. */
     public Set<String> externalSourceTopics() {
         var topics = new LinkedHashSet<String>();
         subTopologies.forEach(sub -> topics.addAll(sub.sourceTopics()));

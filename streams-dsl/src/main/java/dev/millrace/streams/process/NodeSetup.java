@@ -119,6 +119,8 @@ final class NodeSetup implements OperatorSetup {
             return source(source);
         } else if (step instanceof Step.Sink sink) {
             return sink.messages() ? new MessageSinkOperator(this, context, topics.physical(sink.topic())) : sink(sink);
+        } else if (step instanceof Step.GlobalTable) {
+            return new GlobalTableOperator(this, context, globalTable(node));
         } else if (step instanceof StreamStep.DropNullKeys guard && keepsNullKeys(guard.topic())) {
             return StreamOperators.create(new StreamStep.PassThrough(), this);
         } else if (step instanceof StreamStep stream) {
@@ -178,6 +180,14 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public TableOperator table(PlanNode table) {
         return (TableOperator) setupOf(table).operator();
+    }
+
+    @Override
+    public GlobalRows globalTable(PlanNode table) {
+        var step = (Step.GlobalTable) table.step();
+        StoreSpec store = step.store();
+        Defaults defaults = blueprint.defaults();
+        return new GlobalRows(step.topic(), blueprint.globalStores().apply(store).rows(), defaults.keySerde(store.keySerde()), defaults.forInput(store.valueSerde(), false, table.name()));
     }
 
     @Override

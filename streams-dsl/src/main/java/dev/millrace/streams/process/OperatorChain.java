@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import java.util.Optional;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.plan.InternalTopics;
@@ -56,6 +57,14 @@ final class OperatorChain implements TaskGraph {
                 .filter(ProcessorStore.class::isInstance)
                 .map(ProcessorStore.class::cast)
                 .toList();
+    }
+
+    /** Returns the global table with this store, if the task writes it. */
+    Optional<GlobalRows> globalTable(String store) {
+        return nodes.entrySet().stream()
+                .filter(node -> node.getKey().step() instanceof Step.GlobalTable table && table.store().name().equals(store))
+                .map(node -> node.getValue().globalTable(node.getKey()))
+                .findAny();
     }
 
     @Override

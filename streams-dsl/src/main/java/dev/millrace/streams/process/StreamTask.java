@@ -1,5 +1,7 @@
 package dev.millrace.streams.process;
 
+import java.util.Optional;
+import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -176,6 +178,14 @@ public final class StreamTask {
     /** Returns the stores of the program's processors. */
     public List<ProcessorStore> processorStores() {
         return graph instanceof OperatorChain chain ? chain.processorStores() : List.of();
+    }
+
+    /** Returns the global table with this store, if the task writes it. */
+    @SuppressWarnings("unchecked") // The caller knows the types.
+    public <K, V> Optional<ReadOnlyKeyValueStore<K, V>> globalTable(String store) {
+        return graph instanceof OperatorChain chain
+                ? chain.globalTable(store).map(rows -> (ReadOnlyKeyValueStore<K, V>) (ReadOnlyKeyValueStore<?, ?>) rows)
+                : Optional.empty();
     }
 
     /** Returns the stores that are restored from a changelog. */

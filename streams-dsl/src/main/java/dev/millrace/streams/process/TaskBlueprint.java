@@ -1,5 +1,8 @@
 package dev.millrace.streams.process;
 
+import java.util.function.Function;
+import dev.millrace.streams.state.GlobalStore;
+import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.InternalTopics;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -8,6 +11,7 @@ import java.time.InstantSource;
  * Settings that all tasks of an application share.
  *
  * @param dirtyKeysMax the number of changed keys that a cached store combines before they go downstream; 0 for none
+ * @param globalStores returns the instance's store of a global table
  */
 public record TaskBlueprint(
         InternalTopics topics,
@@ -15,15 +19,22 @@ public record TaskBlueprint(
         FailurePolicy failurePolicy,
         int dirtyKeysMax,
         Counters counters,
-        InstantSource wallClock) {
+        InstantSource wallClock,
+        Function<StoreSpec, GlobalStore> globalStores) {
 
-    /** Creates the settings of tasks whose wall clock stands still. */
+    /** Creates the settings of tasks whose wall clock stands still and whose global tables are empty. */
     public TaskBlueprint(
             InternalTopics topics,
             Defaults defaults,
             FailurePolicy failurePolicy,
             int dirtyKeysMax,
             Counters counters) {
-        this(topics, defaults, failurePolicy, dirtyKeysMax, counters, InstantSource.fixed(Instant.EPOCH));
+        this(topics, defaults, failurePolicy, dirtyKeysMax, counters, InstantSource.fixed(Instant.EPOCH), GlobalStore::inMemory);
+    }
+
+    /** Returns the settings for global tables. Each instance would write the same dead letters. */
+    public TaskBlueprint withoutDeadLetters() {
+        var policy = new FailurePolicy(failurePolicy.deserialization(), failurePolicy.processing(), failurePolicy.production(), null);
+        return new TaskBlueprint(topics, defaults, policy, dirtyKeysMax, counters, wallClock, globalStores);
     }
 }

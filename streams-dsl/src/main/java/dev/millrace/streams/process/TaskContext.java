@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorContext;
@@ -54,6 +55,11 @@ final class TaskContext implements OperatorContext {
     void at(ConsumerRecord<byte[], byte[]> current) {
         record = current;
         headers = current.headers();
+    }
+
+    /** Returns the current record. */
+    ConsumerRecord<byte[], byte[]> record() {
+        return requireNonNull(record);
     }
 
     /** Marks that no record is current, because stores are being flushed. */

@@ -140,9 +140,18 @@ public final class Clients {
     }
 
     Consumer<byte[], byte[]> restoreConsumer(int thread) {
+        return consumerWithoutGroup(thread + "-restore-consumer", RESTORE_FETCH_WAIT_MS_MAX);
+    }
+
+    /** Returns the consumer of global tables, which has the settings of the restore consumers. */
+    Consumer<byte[], byte[]> globalConsumer() {
+        return consumerWithoutGroup("global-consumer", FETCH_WAIT_MS_MAX);
+    }
+
+    private Consumer<byte[], byte[]> consumerWithoutGroup(String name, int fetchWaitMsMax) {
         Map<String, Object> config = consumer(KnownKeys.RESTORE_CONSUMER_PREFIX);
-        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, RESTORE_FETCH_WAIT_MS_MAX);
-        config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(thread + "-restore-consumer"));
+        config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, fetchWaitMsMax);
+        config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(name));
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         config.remove(ConsumerConfig.GROUP_ID_CONFIG);
         config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);

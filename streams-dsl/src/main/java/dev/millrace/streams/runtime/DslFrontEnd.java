@@ -1,41 +1,63 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.config.Settings;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.state.GlobalStore;
+import java.time.InstantSource;
 import dev.millrace.streams.plan.InternalTopics;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
-import java.time.InstantSource;
-import java.util.Map;
-
-/** Runs a topology of this library's own operators. */
-public record DslFrontEnd(Settings settings, InternalTopics topics) implements FrontEnd {
-
-    @Override
-    public FrontEnd withNames(Map<String, String> renamed) {
-        return new DslFrontEnd(settings, topics.withNames(renamed));
-    }
-
-    @Override
-    public boolean hasPersistentStores() {
-        return topics.plan().subTopologies().stream()
-                .anyMatch(sub -> !sub.stores().isEmpty());
-    }
+import static java.util.Objects.requireNonNull;
+/**
+ * Runs a topology of this library's own operators.
+ *
+ * @param globalStores by name; the global thread opens them before any task is built
+ */
+public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, GlobalStore> globalStores) implements FrontEnd {
 
     /** The assumed size of a changed entry, to convert the cache's size from bytes to entries. */
     private static final int ENTRY_BYTES = 128;
 
+    public DslFrontEnd(Settings settings, InternalTopics topics) {
+        this(settings, topics, new ConcurrentHashMap<>());
+    }
+
+    @Override
+    public FrontEnd withNames(Map<String, String> renamed) {
+        return new DslFrontEnd(settings, topics.withNames(renamed), globalStores);
+    }
+
+    @Override
+    public boolean hasPersistentStores() {
+        return !topics.globalTopics().isEmpty()
+                || topics.plan().subTopologies().stream().anyMatch(sub -> !sub.stores().isEmpty());
+    }
+
     @Override
     public TaskFactory taskFactory(String processId, int thread) {
-        int cacheEntries = (int) Math.min(Integer.MAX_VALUE, settings.cacheBytes() / ENTRY_BYTES / settings.threads());
         return setup -> new StreamTask(
-                setup,
-                topics.plan().subTopologies().get(setup.id().subTopology()),
-                new TaskBlueprint(
-                        topics,
-                        settings.defaults(),
-                        settings.failurePolicy(),
-                        cacheEntries,
-                        setup.counters(),
-                        InstantSource.system()));
+                setup, topics.plan().subTopologies().get(setup.id().subTopology()), blueprint(setup.counters()));
+    }
+
+    @Override
+    public @Nullable GlobalState globalState(Engine engine) {
+        return topics.globalTopics().isEmpty()
+                ? null
+                : new GlobalTables(engine, blueprint(engine.counters()).withoutDeadLetters(), globalStores);
+    }
+
+    private TaskBlueprint blueprint(Counters counters) {
+        int cacheEntries = (int) Math.min(Integer.MAX_VALUE, settings.cacheBytes() / ENTRY_BYTES / settings.threads());
+        return new TaskBlueprint(
+                topics,
+                settings.defaults(),
+                settings.failurePolicy(),
+                cacheEntries,
+                counters,
+                InstantSource.system(),
+                store -> requireNonNull(globalStores.get(store.name())));
     }
 }

@@ -1,5 +1,9 @@
 package dev.millrace.streams.runtime;
 
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.MemoryBudget;
@@ -22,7 +26,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shared by the threads of a running application. Immutable except for the counters, which are thread-safe. */
+/** Shared by the threads of a running application. Immutable except for the counters and offsets, which are thread-safe. */
 public final class Engine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
@@ -37,6 +41,9 @@ public final class Engine {
     private final Counters counters;
     final Clock clock;
     final BooleanSupplier paused;
+
+    /** The offsets up to which this instance has read the topics of its global stores. */
+    final Map<TopicPartition, Long> globalOffsets = new ConcurrentHashMap<>();
 
     public Engine(
             Settings settings,
@@ -73,7 +80,12 @@ public final class Engine {
     public static void check(Settings settings, InternalTopics topics) {
         var blueprint = new TaskBlueprint(topics, settings.defaults(), settings.failurePolicy(), 0, new Counters());
         RecordCollector nowhere = (topic, partition, key, value, timestampMs, headers) -> {};
-        for (SubTopology sub : topics.plan().subTopologies()) {
+        var subs = new ArrayList<>(topics.plan().subTopologies());
+        if (subs.isEmpty() && !topics.globalTopics().isEmpty()) {
+            throw new TopologyException("The topology has only global tables: add a stream that joins them.");
+        }
+        subs.add(topics.plan().globalSubTopology());
+        for (SubTopology sub : subs) {
             var partitions = new HashMap<TopicPartition, Long>();
             sub.sourceTopics().forEach(topic -> partitions.put(new TopicPartition(topics.physical(topic), 0), -1L));
             var tried = new StreamTask(new TaskId(sub.id(), 0), sub, blueprint, nowhere, partitions);
@@ -86,6 +98,10 @@ public final class Engine {
 
     public Clients clients() {
         return clients;
+    }
+
+    public String processId() {
+        return processId;
     }
 
     public GroupView group() {

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
@@ -28,14 +29,13 @@ public interface FrontEnd extends AutoCloseable {
      */
     TaskFactory taskFactory(String processId, int thread);
 
-    /**
-     * Prepares the things that all tasks share, before the first thread starts.
-     *
-     * @param closing tells when to give up waiting
-     * @param onFailure ends the application if work in the background fails
-     */
-    default void open(String processId, BooleanSupplier closing, Consumer<Throwable> onFailure)
-            throws InterruptedException {}
+    /** Returns the global stores, which are loaded before the first thread starts; null if there are none. */
+    default @Nullable GlobalState globalState(Engine engine) {
+        return null;
+    }
+
+    /** Called when the global stores are loaded, and with their failure if they fail. */
+    default void onGlobalState(@Nullable Throwable failure) {}
 
     /** Called after the last thread has ended. */
     @Override

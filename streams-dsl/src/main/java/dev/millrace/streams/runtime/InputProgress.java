@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import java.util.Objects;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,26 +33,39 @@ public final class InputProgress {
      * <p>Offsets are requested before the ends. So the results of all input below the committed offsets are below the ends
      * of the repartition topics; if those ends are committed as well, no record is on its way between sub-topologies.
      *
-     * <p>Expired and deleted records count as processed.
+     * <p>Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
      *
      * @throws org.apache.kafka.common.errors.ApiException if the brokers don't answer
      */
     public boolean drained() throws InterruptedException {
         Set<String> topics = TopicSetup.externalInputs(engine.topics, admin);
         topics.addAll(engine.topics.repartitionTopics());
-        return drained(topics);
+        return drained(topics) && hasReached(engine.topics.globalTopics(), engine.globalOffsets);
     }
 
     /** Returns whether the application has committed all records of these topics, or they have none. */
     boolean drained(Set<String> topics) throws InterruptedException {
-        Map<TopicPartition, OffsetAndMetadata> committed = TopicSetup.await(
-                admin.listConsumerGroupOffsets(engine.settings.applicationId(), new ListConsumerGroupOffsetsOptions())
-                        .partitionsToOffsetAndMetadata());
-        Map<TopicPartition, Long> ahead = offsets(partitions(topics), OffsetSpec.latest());
-        ahead.entrySet().removeIf(end -> {
-            OffsetAndMetadata reached = committed.get(end.getKey());
-            return reached != null && reached.offset() >= end.getValue();
-        });
+        var reached = new HashMap<TopicPartition, Long>();
+        committed().forEach((partition, offset) -> reached.put(partition, offset.offset()));
+        return hasReached(topics, reached);
+    }
+
+    /** Returns the offsets that the application's instances have committed. */
+    Map<TopicPartition, OffsetAndMetadata> committed() throws InterruptedException {
+        var committed = new HashMap<>(TopicSetup.await(
+                admin.listConsumerGroupOffsets(engine.settings.applicationId()).partitionsToOffsetAndMetadata()));
+        committed.values().removeIf(Objects::isNull);
+        return committed;
+    }
+
+    /** Returns the ends of all partitions of the topics, including open transactions. */
+    Map<TopicPartition, Long> ends(Set<String> topics) throws InterruptedException {
+        return offsets(partitions(topics), OffsetSpec.latest());
+    }
+
+    private boolean hasReached(Set<String> topics, Map<TopicPartition, Long> reached) throws InterruptedException {
+        Map<TopicPartition, Long> ahead = ends(topics);
+        ahead.entrySet().removeIf(end -> reached.getOrDefault(end.getKey(), 0L) >= end.getValue());
         return ahead.isEmpty() || hasExpired(ahead);
     }
 

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalTables {
 
     /** A shorter tail, summed over the thread's tables, is replayed in a fraction of a second. */
-    private static final long BUSY_TAIL_MIN = 50_000;
+    static final long BUSY_TAIL_MIN = 50_000;
     /** Idle tables get checkpoints too, so that these don't outlive the changelog's tombstones. */
-    private static final long REFRESH_INTERVAL_MS = 600_000;
+    static final long REFRESH_INTERVAL_MS = 600_000;
 
     private static final long CLEANUP_INTERVAL_MS = 10_000;
 

@@ -105,7 +105,9 @@ public final class TopicSetup {
         while (!closing.getAsBoolean()) {
             Map<String, Integer> inputs = countsOf(externalInputs(engine.topics, admin));
             var missing = new TreeSet<>(engine.topics.externalInputs());
+            missing.addAll(engine.topics.globalTopics());
             missing.removeAll(inputs.keySet());
+            missing.removeAll(countsOf(engine.topics.globalTopics()).keySet());
             if (missing.isEmpty()) {
                 return inputs;
             }

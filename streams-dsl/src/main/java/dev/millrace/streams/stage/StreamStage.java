@@ -1,5 +1,6 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
@@ -243,6 +244,16 @@ class StreamStage<K, V> implements KStream<K, V> {
             @Nullable Named named,
             StoreDeclaration... stores) {
         return Processors.processValues(this, supplier, named, stores);
+    }
+
+    @Override
+    public <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+        return StreamTableJoin.addGlobal(this, table, keySelector, joiner, named, false);
+    }
+
+    @Override
+    public <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+        return StreamTableJoin.addGlobal(this, table, keySelector, joiner, named, true);
     }
 
     private PlanNode add(String prefix, @Nullable Named named, Step step) {

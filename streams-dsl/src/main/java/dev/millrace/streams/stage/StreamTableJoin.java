@@ -1,5 +1,8 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.kstream.GlobalKTable;
+import dev.millrace.streams.kstream.KeyValueMapper;
+import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.JoinedStream;
 import dev.millrace.streams.kstream.KStream;
@@ -17,8 +20,8 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
     private final @Nullable Serde<V> inputSerde;
 
     private StreamTableJoin(
-            TopologyGraph graph, PlanNode node, @Nullable Serde<K> keySerde, @Nullable Serde<V> inputSerde) {
-        super(graph, node, keySerde, null, false);
+            TopologyGraph graph, PlanNode node, @Nullable Serde<K> keySerde, @Nullable Serde<V> inputSerde, boolean keyChanged) {
+        super(graph, node, keySerde, null, keyChanged);
         this.inputSerde = inputSerde;
     }
 
@@ -48,7 +51,26 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         String name =
                 joined.name() != null ? joined.name() : graph.nextName(left ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
         PlanNode join = graph.add(name, new JoinStep.WithTable(table.node(), Erased.joiner(joiner), left), input);
-        return new StreamTableJoin<>(graph, join, keys, values);
+        return new StreamTableJoin<>(graph, join, keys, values, false);
+    }
+
+    /** Adds a join with a global table. The stream stays on its partitions. */
+    static <K, V, VR> StreamTableJoin<K, V, VR> addGlobal(
+            StreamStage<K, V> stream,
+            GlobalKTable<?, ?> table,
+            KeyValueMapper<?, ?, ?> keySelector,
+            ValueJoinerWithKey<?, ?, ?, ? extends VR> joiner,
+            @Nullable Named named,
+            boolean left) {
+        TopologyGraph graph = stream.graph;
+        if (left) {
+            graph.keepNullKeysAbove(stream.node);
+        }
+        var step = new JoinStep.WithGlobalTable(
+                GlobalTableStage.nodeOf(table, graph), Erased.mapper(keySelector), Erased.joiner(joiner), left);
+        // Kafka Streams gives an inner join this name too.
+        PlanNode join = graph.add(graph.nameOr(named, "KSTREAM-LEFTJOIN-"), step, stream.node);
+        return new StreamTableJoin<>(graph, join, stream.keySerde, stream.valueSerde, stream.keyChanged);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.kstream.GlobalKTable;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
@@ -68,6 +69,11 @@ public final class TopologyGraph {
         PlanNode source = sourceOf(List.of(topic), sourceName, read);
         return TableStage.stored(
                 this, source, name, storeName, Options.withSerdes(materialized, read.keySerde(), read.valueSerde()));
+    }
+
+    /** Starts a global table from an external topic. */
+    public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+        return GlobalTableStage.add(this, topic, consumed, materialized);
     }
 
     /** Returns the plan of the topology built so far. */

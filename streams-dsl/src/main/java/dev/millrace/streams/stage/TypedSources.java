@@ -1,5 +1,6 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KStream;
@@ -36,14 +37,7 @@ public final class TypedSources {
             Class<V> valueClass,
             Consumed<K, V> consumed,
             Materialized<K, V> materialized) {
-        return table(graph, topic, typed(keyClass, valueClass, consumed), materialized, (key, value) -> {
-            if (key == null) {
-                throw new IllegalArgumentException("Topic '" + topic
-                        + "' has a record without a key: name the key's component, " + "as in table(topic, "
-                        + valueClass.getSimpleName() + ".class, " + valueClass.getSimpleName() + "::id)");
-            }
-            return key;
-        });
+        return table(graph, topic, typed(keyClass, valueClass, consumed), materialized, topicKeys(topic, valueClass));
     }
 
     /** Starts a table by a part of the values of a topic. */
@@ -54,15 +48,47 @@ public final class TypedSources {
             Function<? super V, ? extends K> keyOfValue,
             Consumed<K, V> consumed,
             Materialized<K, V> materialized) {
-        var read = new Consumed<String, V>(null, consumed.valueSerde(), consumed.timestampExtractor(), consumed.name());
-        return table(graph, topic, typed(String.class, valueClass, read), materialized, (String key, V value) -> {
+        return table(graph, topic, withoutKeys(valueClass, consumed), materialized, valueKeys(topic, keyOfValue));
+    }
+
+    /** Starts a global table by the keys of a topic. */
+    public static <K, V> GlobalKTable<K, V> globalTable(
+            TopologyGraph graph, String topic, Class<K> keyClass, Class<V> valueClass, Materialized<K, V> materialized) {
+        Consumed<K, V> read = typed(keyClass, valueClass, Consumed.with(materialized.keySerde(), materialized.valueSerde()));
+        return GlobalTableStage.addTyped(graph, topic, read, topicKeys(topic, valueClass), keyClass, materialized.storeName());
+    }
+
+    /** Starts a global table by a part of the values of a topic. */
+    public static <K, V> GlobalKTable<K, V> globalTable(
+            TopologyGraph graph, String topic, Class<V> valueClass, Function<? super V, ? extends K> keyOfValue, Materialized<K, V> materialized) {
+        Consumed<String, V> read = withoutKeys(valueClass, Consumed.with(null, materialized.valueSerde()));
+        return GlobalTableStage.addTyped(graph, topic, read, valueKeys(topic, keyOfValue), valueClass, materialized.storeName());
+    }
+
+    private static <K, V> KeyValueMapper<K, V, K> topicKeys(String topic, Class<V> valueClass) {
+        return (key, value) -> {
+            if (key == null) {
+                throw new IllegalArgumentException("Topic '" + topic
+                        + "' has a record without a key: name the key's component, as in table(topic, "
+                        + valueClass.getSimpleName() + ".class, " + valueClass.getSimpleName() + "::id)");
+            }
+            return key;
+        };
+    }
+
+    private static <K, V> KeyValueMapper<String, V, K> valueKeys(String topic, Function<? super V, ? extends K> keyOfValue) {
+        return (key, value) -> {
             if (value == null) {
                 throw new IllegalArgumentException(
                         "Topic '" + topic + "' has a tombstone, which has no value to take the key from: "
                                 + "read the topic's keys, with table(topic, keyClass, valueClass)");
             }
             return keyOfValue.apply(value);
-        });
+        };
+    }
+
+    private static <V> Consumed<String, V> withoutKeys(Class<V> valueClass, Consumed<?, V> consumed) {
+        return typed(String.class, valueClass, new Consumed<>(null, consumed.valueSerde(), consumed.timestampExtractor(), consumed.name()));
     }
 
     /** Returns the options with the serdes that read two classes, where they name no other. */

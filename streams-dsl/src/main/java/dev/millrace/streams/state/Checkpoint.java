@@ -17,6 +17,10 @@ import org.apache.kafka.common.Uuid;
  */
 public record Checkpoint(String layout, Uuid topicId, long offset, long timeMs, byte[] attributes) {
 
+    public Checkpoint at(long otherOffset) {
+        return new Checkpoint(layout, topicId, otherOffset, timeMs, attributes);
+    }
+
     public byte[] toBytes() {
         byte[] name = layout.getBytes(UTF_8);
         return ByteBuffer.allocate(Integer.BYTES + name.length + 4 * Long.BYTES + attributes.length)

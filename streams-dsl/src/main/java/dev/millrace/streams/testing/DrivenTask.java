@@ -59,7 +59,7 @@ final class DrivenTask {
         committed.forEach((partition, offset) -> positions.put(partition, offset == null ? 0 : (int) offset.offset()));
         var built = new StreamTask(
                 new TaskSetup(id, new HashMap<>(committed), collector, blueprint.counters(), tables),
-                blueprint.topics().plan().subTopologies().get(id.subTopology()),
+                blueprint.topics().plan().subTopology(id.subTopology()),
                 blueprint);
         task = built;
         lastRecordMs = blueprint.wallClock().millis();

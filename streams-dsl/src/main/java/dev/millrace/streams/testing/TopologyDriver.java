@@ -1,5 +1,6 @@
 package dev.millrace.streams.testing;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
@@ -43,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each input record is processed through all sub-topologies and committed before the call returns. Between {@link
  * #commitWhenTold} and {@link #commit}, results are combined as between two commits of an application. {@link #crash} drops
- * uncommitted work, like a killed process with exactly-once.
+ * uncommitted work, like a killed process with exactly-once. Streams that join a table of classes wait for the commit, so that all
+ * rows piped until then go first.
  */
 public final class TopologyDriver implements AutoCloseable {
 
@@ -51,25 +53,8 @@ public final class TopologyDriver implements AutoCloseable {
             Map.of(Settings.APPLICATION_ID, "test", Settings.BOOTSTRAP_SERVERS, "none:0");
 
     private final Settings settings;
-    private final Map<String, Integer> internalCounts = new HashMap<>();
-    private final int partitions;
-    private final Counters counters = new Counters();
     private final TopicLog log = new TopicLog();
-    private final List<DrivenTask> tasks = new ArrayList<>();
-    private final List<Output> uncommitted = new ArrayList<>();
-    private TopologyPlan plan;
-    private Dataflow dataflow;
-    private List<TopicRole> roles = List.of();
-    private boolean commitsByItself = true;
-    private long nowMs;
-    private int rebalances;
-
-    private record Output(
-            TopicPartition partition,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            long timestampMs,
-            @Nullable Headers headers) {}
+    private final DrivenApplication application;
 
     /** Creates a driver with default settings and one partition per topic. */
     public TopologyDriver(Topology topology) {
@@ -96,43 +81,8 @@ public final class TopologyDriver implements AutoCloseable {
         all.put(KnownKeys.SCHEMA_REGISTRY_URL, MemoryRegistry.SCHEME + "topology-driver");
         all.putAll(config);
         this.settings = Settings.parse(all);
-        this.nowMs = wallClockStart.toEpochMilli();
-        this.partitions = partitions;
-        start(topology);
-    }
-
-    /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
-    private void start(Topology topology) {
-        plan = topology.plan();
-        dataflow = new Dataflow(plan);
-        var named = new InternalTopics(settings.applicationId(), plan);
-        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of())
-                .resolve(topic -> !log.of(topic).isEmpty());
-        InternalTopics topics = named.withNames(roles.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
-        List<DrivenTask> previous = List.copyOf(tasks);
-        tasks.clear();
-        var external = new HashMap<String, Integer>();
-        plan.externalSourceTopics().forEach(topic -> external.put(topic, partitions));
-        PartitionCounts counts = PartitionCounts.resolve(plan, external);
-        counts.repartitionTopics().forEach((topic, count) -> internalCounts.put(topics.physical(topic), count));
-        int dirtyKeysMax = settings.cacheBytes() == 0 ? 0 : Integer.MAX_VALUE;
-        var blueprint = new TaskBlueprint(
-                topics,
-                settings.defaults(),
-                settings.failurePolicy(),
-                dirtyKeysMax,
-                counters,
-                () -> Instant.ofEpochMilli(nowMs));
-        for (TaskId id : new TreeSet<>(counts.tasks())) {
-            List<TopicPartition> inputs = plan.subTopologies().get(id.subTopology()).sourceTopics().stream()
-                    .filter(topic -> id.partition() < counts.of(topic))
-                    .map(topic -> new TopicPartition(topics.physical(topic), id.partition()))
-                    .toList();
-            var task = new DrivenTask(id, inputs, log, blueprint, this::collect);
-            previous.forEach(task::continueFrom);
-            tasks.add(task);
-        }
-        tasks.forEach(DrivenTask::open);
+        this.application = new DrivenApplication(settings, log, partitions, wallClockStart.toEpochMilli());
+        application.start(topology.plan());
     }
 
     /** Returns a writer for an input topic. */
@@ -172,8 +122,12 @@ public final class TopologyDriver implements AutoCloseable {
     }
 
     public <K, V> ReadOnlyKeyValueStore<K, V> getKeyValueStore(String name) {
-        List<ProcessorStore> ofProcessor = tasks.stream()
-                .flatMap(task -> task.task().processorStores().stream())
+        Optional<ReadOnlyKeyValueStore<K, V>> global = application.globalTask().globalTable(name);
+        if (global.isPresent()) {
+            return global.get();
+        }
+        List<ProcessorStore> ofProcessor = application.tasks()
+                .flatMap(task -> task.processorStores().stream())
                 .filter(store -> store.name().equals(name))
                 .toList();
         return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : StoreView.ofProcessor(ofProcessor);
@@ -184,51 +138,36 @@ public final class TopologyDriver implements AutoCloseable {
     }
 
     public Counters counters() {
-        return counters;
+return application.counters;
     }
 
-    /** Moves the wall clock. Timers fire, and windows close in the tasks that have had no record for the topology's idle time. */
+    /** Moves the wall clock. Timers fire. If tasks have had no record for the topology's idle time, the driver commits and their windows close. */
     public void advanceWallClockTime(Duration time) {
-        nowMs += time.toMillis();
-        var idle = new HashMap<DrivenTask, Idleness>();
-        for (DrivenTask task : tasks) {
-            if (task.idleMs(nowMs) >= plan.time().idleMs()) {
-                idle.put(task, new Idleness(nowMs, task.idleMs(nowMs)));
-            }
-        }
-        run();
-        closeWindows(idle);
+application.advance(time.toMillis());
     }
 
     /** Declares that the input has ended: operators send all results that they hold back, and the driver commits. */
     public void endInput() {
-        closeWindows(tasks.stream().collect(toMap(task -> task, task -> Idleness.END_OF_INPUT)));
-        commit();
+application.endInput();
     }
 
     public long nowMs() {
-        return nowMs;
+return application.nowMs();
     }
 
     /** Stops automatic commits: output topics show no new records until {@link #commit}. */
     public void commitWhenTold() {
-        commitsByItself = false;
+application.commitWhenTold();
     }
 
     /** Commits, and processes the records that the commit makes visible in repartition topics. */
     public void commit() {
-        do {
-            commitOnce();
-        } while (step());
-        commitOnce();
+application.commit();
     }
 
     /** Drops uncommitted work, rebuilds all tasks from their last checkpoints and their changelogs, and processes their input again. */
     public void crash() {
-        uncommitted.clear();
-        close();
-        tasks.forEach(DrivenTask::open);
-        run();
+application.crash();
     }
 
     /**
@@ -236,16 +175,14 @@ public final class TopologyDriver implements AutoCloseable {
      * would keep. Unlike an application, the driver leaves the other stores behind without asking.
      */
     public void restartWith(Topology changed) {
-        uncommitted.clear();
-        close();
-        start(changed);
-        run();
+application.close();
+application.start(changed.plan());
+application.run();
     }
 
     /** Commits, writes checkpoints of all stores and empties their memory, as an application does when its state exceeds the memory. */
     public void checkpoint() {
-        commit();
-        tasks.forEach(task -> task.tables.checkpoint(nowMs, true));
+application.checkpoint();
     }
 
     /**
@@ -253,86 +190,21 @@ public final class TopologyDriver implements AutoCloseable {
      * move: they replay their changelogs, from an earlier checkpoint if they have one.
      */
     public void rebalance() {
-        commit();
-        for (DrivenTask task : tasks) {
-            task.tables.checkpoint(nowMs, (task.id.partition() + rebalances) % 2 == 0);
-        }
-        rebalances++;
-        crash();
+application.rebalance();
     }
 
     @Override
     public void close() {
-        tasks.forEach(DrivenTask::close);
+application.close();
     }
 
     void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
-        int partition = log.partitionFor(topic, key, countOf(topic));
-        log.append(new TopicPartition(topic, partition), key, value, timestampMs, headers);
-        run();
-    }
-
-    /** Closes upstream first: a task is idle only when no record is on its way to it. */
-    private void closeWindows(Map<DrivenTask, Idleness> idle) {
-        for (SubTopology sub : dataflow.upstreamFirst()) {
-            List<DrivenTask> closing = tasks.stream()
-                    .filter(task -> task.id.subTopology() == sub.id() && idle.containsKey(task))
-                    .toList();
-            if (closing.isEmpty()) {
-                continue;
-            }
-            if (!dataflow.upstreamOf(sub.id()).isEmpty()) {
-                commit();
-            }
-            closing.forEach(task -> task.task().graph().onIdle(requireNonNull(idle.get(task))));
-            run();
-        }
-    }
-
-    private void run() {
-        do {
-            step();
-            if (commitsByItself) {
-                commitOnce();
-            }
-        } while (tasks.stream().anyMatch(DrivenTask::hasUnreadInput));
-    }
-
-    /** Passes new records to the tasks and processes them. Returns whether there were any. */
-    private boolean step() {
-        boolean processed = false;
-        for (DrivenTask task : tasks) {
-            processed |= task.step(nowMs);
-        }
-        return processed;
-    }
-
-    private void commitOnce() {
-        tasks.forEach(DrivenTask::commit);
-        for (Output output : List.copyOf(uncommitted)) {
-            log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
-        }
-        uncommitted.clear();
-    }
-
-    private void collect(
-            String topic,
-            int partition,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            long timestampMs,
-            @Nullable Headers headers) {
-        int chosen = partition >= 0 ? partition : log.partitionFor(topic, key, countOf(topic));
-        uncommitted.add(new Output(new TopicPartition(topic, chosen), key, value, timestampMs, headers));
-    }
-
-    private int countOf(String physicalTopic) {
-        return internalCounts.getOrDefault(physicalTopic, partitions);
+application.pipe(topic, key, value, headers, timestampMs);
     }
 
     private List<TaskStore> parts(String name) {
-        List<TaskStore> parts = tasks.stream()
-                .flatMap(task -> task.task().stores().stream())
+        List<TaskStore> parts = application.tasks()
+                .flatMap(task -> task.stores().stream())
                 .filter(store -> store.spec().name().equals(name))
                 .toList();
         if (parts.isEmpty()) {

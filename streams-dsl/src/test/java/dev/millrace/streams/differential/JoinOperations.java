@@ -13,6 +13,10 @@ final class JoinOperations {
 
     static List<Operation> all() {
         return List.of(
+                Operation.stream("global join", in -> in.stream()
+                        .join(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
+                Operation.stream("global leftJoin", in -> in.stream()
+                        .leftJoin(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
                 Operation.stream("stream join", in -> in.stream().join(in.stream(), Functions::combine, windows(in))),
                 Operation.stream("stream leftJoin", in -> in.stream()
                         .leftJoin(
@@ -47,5 +51,13 @@ final class JoinOperations {
             case 1 -> windows.after(in.duration(-1, 3));
             default -> windows;
         };
+    }
+
+    /** Returns the record's own key, another one, or null. */
+    private static String rowKey(String key, Integer value) {
+        if (value == null || value % 7 == 0) {
+            return null;
+        }
+        return value % 2 == 0 ? key : "a";
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.differential;
 
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
@@ -13,6 +14,8 @@ public interface Sources {
     KTable<String, Integer> table(String topic);
 
     KTable<String, Integer> table(String topic, Materialized<String, Integer> materialized);
+
+    GlobalKTable<String, Integer> globalTable(String topic);
 
     static Sources of(StreamsBuilder builder) {
         return Bridge.of(builder, StreamsBuilder.class, Sources.class);

@@ -1,5 +1,7 @@
 package dev.millrace.streams.kafka;
 
+import dev.millrace.streams.runtime.Engine;
+import dev.millrace.streams.runtime.GlobalState;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
@@ -40,7 +42,7 @@ import org.apache.kafka.streams.processor.internals.metrics.StreamsMetricsImpl;
 import org.apache.kafka.streams.state.internals.ThreadCache;
 import org.jspecify.annotations.Nullable;
 
-/** Presents a topology of Kafka Streams to the engine, and owns its metrics and global stores. */
+/** Presents a topology of Kafka Streams to the engine, and owns its metrics. */
 final class KafkaFrontEnd implements FrontEnd {
 
     final KafkaTopology topology;
@@ -56,7 +58,6 @@ final class KafkaFrontEnd implements FrontEnd {
     private final Time time;
     private final Metrics registry;
     private final StreamsMetricsImpl metrics;
-    private @Nullable GlobalThread global;
 
     KafkaFrontEnd(Topology given, StreamsConfig config, KafkaClientSupplier supplier, Time time) {
         this.topology = new KafkaTopology(given, config);
@@ -113,22 +114,19 @@ final class KafkaFrontEnd implements FrontEnd {
     }
 
     @Override
-    public void open(String processId, BooleanSupplier closing, Consumer<Throwable> onFailure)
-            throws InterruptedException {
-        if (topology.builder().hasGlobalStores()) {
-            Map<String, Object> config = topology.config().getGlobalConsumerConfigs(clientId + "-global");
-            config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-            global = new GlobalThread(
-                    environment(task -> scratch(processId).resolve("global")),
-                    settings,
-                    restoring,
-                    clients.globalConsumer(config));
-            global.start(closing, failure -> {
-                opened.complete(Optional.of(failure));
-                onFailure.accept(failure);
-            });
+    public @Nullable GlobalState globalState(Engine engine) {
+        if (!topology.builder().hasGlobalStores()) {
+            return null;
         }
-        opened.complete(Optional.empty());
+        Map<String, Object> config = topology.config().getGlobalConsumerConfigs(clientId + "-global");
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        return new KafkaGlobalState(
+                environment(task -> scratch(engine.processId()).resolve("global")), restoring, () -> clients.globalConsumer(config));
+    }
+
+    @Override
+    public void onGlobalState(@Nullable Throwable failure) {
+        opened.complete(Optional.ofNullable(failure));
     }
 
     private Path scratch(String processId) {
@@ -155,9 +153,6 @@ final class KafkaFrontEnd implements FrontEnd {
 
     @Override
     public void close() {
-        if (global != null) {
-            global.close();
-        }
         registry.close();
         opened.complete(Optional.empty());
     }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.join;
 
+import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
@@ -9,19 +10,21 @@ import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.Side;
 import org.jspecify.annotations.Nullable;
 
-/** Joins each record with the row that a table has for its key at that moment. Changes of the table cause no result. */
+/** Joins each record with the row that a table has for it at that moment. Changes of the table cause no result. */
 final class StreamTableJoinOperator extends Operator {
 
     private final TableLookup table;
+    private final KeyValueMapper<Object, Object, Object> keySelector;
     private final ValueJoinerWithKey<Object, Object, Object, Object> joiner;
     private final boolean left;
     private final SideOutput unmatched;
 
-    StreamTableJoinOperator(OperatorSetup setup, TableLookup table, JoinStep.WithTable step) {
+    StreamTableJoinOperator(OperatorSetup setup, TableLookup table, KeyValueMapper<Object, Object, Object> keySelector, ValueJoinerWithKey<Object, Object, Object, Object> joiner, boolean left) {
         super(setup);
         this.table = table;
-        this.joiner = step.joiner();
-        this.left = step.left();
+        this.keySelector = keySelector;
+        this.joiner = joiner;
+        this.left = left;
         this.unmatched = setup.sideOutput(Side.UNMATCHED);
     }
 
@@ -32,7 +35,8 @@ final class StreamTableJoinOperator extends Operator {
             context.droppedInvalid();
             return;
         }
-        TableLookup.Found row = key == null ? null : table.find(key);
+        Object rowKey = keySelector.apply(key, value);
+        TableLookup.Found row = rowKey == null ? null : table.find(rowKey);
         if (row != null || left) {
             forward(key, joiner.apply(key, value, row == null ? null : row.value()), timestampMs);
         } else {

@@ -1,0 +1,109 @@
+package dev.millrace.streams.process;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.nio.ByteBuffer;
+import dev.millrace.streams.state.ByteTable;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import dev.millrace.streams.state.Cursor;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.header.Header;
+import dev.millrace.streams.state.KeyRange;
+import dev.millrace.streams.kstream.KeyValue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.state.ReadOnlyKeyValueStore;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import dev.millrace.streams.state.Row;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
+import dev.millrace.streams.operator.TableLookup;
+import org.apache.kafka.common.utils.Utils;
+import static java.util.Objects.requireNonNull;
+/**
+ * One task's typed view of a global table. A row keeps the value and the headers as the topic has them, so stored rows stay right when the
+ * program reads further fields.
+ *
+ * <p>A row is the timestamp, the number of headers, the name and value of each with their lengths, and the value.
+ */
+final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Object> {
+
+    private static final int NULL_LENGTH = -1;
+
+    private final String topic;
+    private final ByteTable rows;
+    private final Serializer<Object> keySerializer;
+    private final Deserializer<?> keyDeserializer;
+    private final Deserializer<?> valueDeserializer;
+
+    @SuppressWarnings("unchecked") // The API has checked the types.
+    GlobalRows(String topic, ByteTable rows, Serde<?> keySerde, Serde<?> valueSerde) {
+        this.topic = topic;
+        this.rows = rows;
+        this.keySerializer = (Serializer<Object>) keySerde.serializer();
+        this.keyDeserializer = keySerde.deserializer();
+        this.valueDeserializer = valueSerde.deserializer();
+    }
+
+    /** Makes the record the row of the key. */
+    void put(Object key, ConsumerRecord<byte[], byte[]> record) {
+        Header[] headers = record.headers().toArray();
+        int size = Long.BYTES + Integer.BYTES + record.value().length;
+        for (Header header : headers) {
+            size += 2 * Integer.BYTES + Utils.utf8Length(header.key()) + (header.value() == null ? 0 : header.value().length);
+        }
+        ByteBuffer row = ByteBuffer.allocate(size).putLong(record.timestamp()).putInt(headers.length);
+        for (Header header : headers) {
+            write(row, Utils.utf8(header.key()));
+            write(row, header.value());
+        }
+        rows.restore(keySerializer.serialize(topic, key), row.put(record.value()).array());
+    }
+
+    void delete(Object key) {
+        rows.restore(keySerializer.serialize(topic, key), null);
+    }
+
+    @Override
+    public @Nullable Found find(Object key) {
+        byte[] row = rows.get(keySerializer.serialize(topic, key));
+        return row == null ? null : read(row);
+    }
+
+    @Override
+    public @Nullable Object get(Object key) {
+        Found found = find(key);
+        return found == null ? null : found.value();
+    }
+
+    @Override
+    public List<KeyValue<Object, Object>> all() {
+        var all = new ArrayList<KeyValue<Object, Object>>();
+        try (Cursor cursor = rows.scan(KeyRange.ALL, true)) {
+            for (Row row = cursor.next(); row != null; row = cursor.next()) {
+                Object key = keyDeserializer.deserialize(topic, row.key().clone());
+                all.add(KeyValue.pair(key, read(requireNonNull(row.value())).value()));
+            }
+        }
+        return all;
+    }
+
+    private Found read(byte[] row) {
+        ByteBuffer in = ByteBuffer.wrap(row);
+        long timestampMs = in.getLong();
+        var headers = new RecordHeaders();
+        for (int left = in.getInt(); left > 0; left--) {
+            headers.add(Utils.utf8(Utils.getNullableSizePrefixedArray(in)), Utils.getNullableSizePrefixedArray(in));
+        }
+        byte[] value = Arrays.copyOfRange(row, in.position(), row.length);
+        return new Found(valueDeserializer.deserialize(topic, headers, value), timestampMs);
+    }
+
+    private static void write(ByteBuffer row, byte @Nullable [] bytes) {
+        if (bytes == null) {
+            row.putInt(NULL_LENGTH);
+        } else {
+            row.putInt(bytes.length).put(bytes);
+        }
+    }
+}

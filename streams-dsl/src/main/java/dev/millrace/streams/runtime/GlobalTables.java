@@ -1,0 +1,110 @@
+package dev.millrace.streams.runtime;
+
+import org.apache.kafka.clients.admin.Admin;
+import java.util.ArrayList;
+import dev.millrace.streams.state.ChangelogExtent;
+import java.util.Collections;
+import java.util.Comparator;
+import dev.millrace.streams.state.GlobalStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.millrace.streams.plan.PlanNode;
+import org.apache.kafka.common.serialization.Serde;
+import java.util.Set;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.process.TaskGraph;
+import dev.millrace.streams.process.TaskSetup;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import static java.util.stream.Collectors.toMap;
+import org.apache.kafka.clients.consumer.Consumer;
+/** The global tables of a topology of this library, in the instance's local state. The global thread only. */
+final class GlobalTables implements GlobalState {
+
+    private final Engine engine;
+    private final SubTopology nodes;
+    private final TaskBlueprint blueprint;
+    private final Map<String, GlobalStore> shared;
+    private final List<LocalGlobalTable> tables = new ArrayList<>();
+
+    /** @param shared receives the stores by name, for the tasks */
+    GlobalTables(Engine engine, TaskBlueprint blueprint, Map<String, GlobalStore> shared) {
+        this.engine = engine;
+        this.nodes = blueprint.topics().plan().globalSubTopology();
+        this.blueprint = blueprint;
+        this.shared = shared;
+    }
+
+    @Override
+    public Consumer<byte[], byte[]> newConsumer() {
+        return engine.clients.globalConsumer();
+    }
+
+    @Override
+    public Set<String> topics() {
+        return nodes.sourceTopics();
+    }
+
+    @Override
+    public Map<TopicPartition, Long> resume(Consumer<?, ?> consumer) throws InterruptedException {
+        var extents = new HashMap<TopicPartition, ChangelogExtent>();
+        try (Admin admin = engine.clients.admin()) {
+            var lookup = new ChangelogLookup(admin, consumer.assignment());
+            for (TopicPartition partition : consumer.assignment()) {
+                extents.put(partition, lookup.extent(partition, ChangelogReader.LOG_END, false));
+            }
+        }
+        for (PlanNode node : nodes.nodes()) {
+            if (node.step() instanceof Step.GlobalTable step) {
+                LocalGlobalTable table = open(step);
+                table.resume(extents, System.currentTimeMillis()).forEach(consumer::seek);
+                shared.put(step.store().name(), table.store);
+            }
+        }
+        return extents.entrySet().stream().collect(toMap(Map.Entry::getKey, each -> each.getValue().end()));
+    }
+
+    private LocalGlobalTable open(Step.GlobalTable step) {
+        StoreSpec spec = step.store();
+        // Rows are found by the bytes of their keys, so another serde needs other rows.
+        Serde<?> keys = spec.keySerde() != null ? spec.keySerde() : blueprint.defaults().keySerde();
+        String layout = String.join(" ", spec.name(), keys == null ? "" : keys.getClass().getName(), spec.layout());
+        var table = new LocalGlobalTable(step.topic(), spec.name(), layout, engine.state.openGlobal(step.topic()));
+        if (tables.isEmpty()) {
+            engine.state.budget().addThreads(1);
+        }
+        tables.add(table);
+        return table;
+    }
+
+    @Override
+    public TaskGraph open(TaskSetup setup) {
+        return new StreamTask(setup, nodes, blueprint).graph();
+    }
+
+    @Override
+    public void onApplied(Map<TopicPartition, Long> offsets) {
+        long nowMs = System.currentTimeMillis();
+        long heapBytes = 0;
+        for (LocalGlobalTable table : tables) {
+            table.advance(offsets, nowMs, engine.stateSettings.checkpointIntervalMs());
+            heapBytes += table.store.rows().heapBytes();
+        }
+        if (heapBytes > engine.state.budget().rowBytesPerThread()) {
+            Collections.max(tables, Comparator.comparingLong(table -> table.store.rows().heapBytes())).checkpoint(nowMs, true);
+        }
+    }
+
+    @Override
+    public void close() {
+        tables.forEach(table -> Utils.closeQuietly(table, "global table " + table.store.name()));
+        if (!tables.isEmpty()) {
+            engine.state.budget().addThreads(-1);
+        }
+    }
+}

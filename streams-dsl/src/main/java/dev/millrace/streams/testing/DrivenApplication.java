@@ -1,0 +1,270 @@
+package dev.millrace.streams.testing;
+
+import java.util.ArrayList;
+import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.state.GlobalStore;
+import java.util.HashMap;
+import org.apache.kafka.common.header.Headers;
+import dev.millrace.streams.process.InputLag;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import dev.millrace.streams.plan.InternalTopics;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import dev.millrace.streams.plan.PartitionCounts;
+import dev.millrace.streams.config.Settings;
+import java.util.stream.Stream;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.plan.TaskId;
+import org.apache.kafka.common.TopicPartition;
+import dev.millrace.streams.evolution.TopicRole;
+import dev.millrace.streams.evolution.TopicRoles;
+import dev.millrace.streams.evolution.TopologyChange;
+import dev.millrace.streams.plan.TopologyPlan;
+import java.util.TreeSet;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
+
+/** The tasks of a {@link TopologyDriver}, their uncommitted output, and the wall clock. */
+final class DrivenApplication {
+
+    private static final InputLag TABLES_LOADING = new InputLag() {
+        @Override
+        public boolean hasMore(TopicPartition partition) {
+            return false;
+        }
+
+        @Override
+        public boolean tablesLoading() {
+            return true;
+        }
+    };
+
+    final Counters counters = new Counters();
+
+    private final Settings settings;
+    private final TopicLog log;
+    private final int partitions;
+    private final Map<String, Integer> internalCounts = new HashMap<>();
+    private final List<DrivenTask> tasks = new ArrayList<>();
+    private final List<Output> uncommitted = new ArrayList<>();
+
+    /** Writes the global tables. It has no uncommitted work, so a crash leaves it as it is. */
+    private @Nullable DrivenTask global;
+
+    private InputPlan inputs = InputPlan.NONE;
+    private List<TopicRole> roles = List.of();
+    private boolean commitsByItself = true;
+    private long nowMs;
+    private int rebalances;
+
+    private record Output(
+            TopicPartition partition,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            long timestampMs,
+            @Nullable Headers headers) {}
+
+    DrivenApplication(Settings settings, TopicLog log, int partitions, long nowMs) {
+        this.settings = settings;
+        this.log = log;
+        this.partitions = partitions;
+        this.nowMs = nowMs;
+    }
+
+    /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
+    void start(TopologyPlan plan) {
+        var named = new InternalTopics(settings.applicationId(), plan);
+        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of()).resolve(topic -> !log.of(topic).isEmpty());
+        InternalTopics topics = named.withNames(roles.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
+        inputs = topics.inputPlan();
+        TaskBlueprint blueprint = blueprint(topics);
+        startGlobal(blueprint);
+
+        List<DrivenTask> previous = List.copyOf(tasks);
+        tasks.clear();
+        PartitionCounts counts = PartitionCounts.resolve(
+                plan, plan.externalSourceTopics().stream().collect(toMap(topic -> topic, topic -> partitions)));
+        counts.repartitionTopics().forEach((topic, count) -> internalCounts.put(topics.physical(topic), count));
+        for (TaskId id : new TreeSet<>(counts.tasks())) {
+            SubTopology sub = plan.subTopologies().get(id.subTopology());
+            List<TopicPartition> read = sub.sourceTopics().stream()
+                    .filter(topic -> id.partition() < counts.of(topic))
+                    .map(topic -> new TopicPartition(topics.physical(topic), id.partition()))
+                    .toList();
+            var task = new DrivenTask(id, read, log, blueprint, this::collect);
+            previous.forEach(task::continueFrom);
+            tasks.add(task);
+        }
+        tasks.forEach(DrivenTask::open);
+    }
+
+    private TaskBlueprint blueprint(InternalTopics topics) {
+        var globalStores = new HashMap<String, GlobalStore>();
+        return new TaskBlueprint(
+                topics,
+                settings.defaults(),
+                settings.failurePolicy(),
+                settings.cacheBytes() == 0 ? 0 : Integer.MAX_VALUE,
+                counters,
+                () -> Instant.ofEpochMilli(nowMs),
+                store -> globalStores.computeIfAbsent(store.name(), name -> GlobalStore.inMemory(store)));
+    }
+
+    private void startGlobal(TaskBlueprint blueprint) {
+        SubTopology sub = blueprint.topics().plan().globalSubTopology();
+        List<TopicPartition> read = sub.sourceTopics().stream()
+                .flatMap(topic -> IntStream.range(0, partitions).mapToObj(number -> new TopicPartition(topic, number)))
+                .toList();
+        global = new DrivenTask(new TaskId(sub.id(), 0), read, log, blueprint.withoutDeadLetters(), this::collect);
+        global.open();
+    }
+
+    Stream<StreamTask> tasks() {
+        return tasks.stream().map(DrivenTask::task);
+    }
+
+    StreamTask globalTask() {
+        return requireNonNull(global).task();
+    }
+
+    long nowMs() {
+        return nowMs;
+    }
+
+    void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
+        log.append(new TopicPartition(topic, log.partitionFor(topic, key, countOf(topic))), key, value, timestampMs, headers);
+        run();
+    }
+
+    void advance(long timeMs) {
+        nowMs += timeMs;
+        Map<StreamTask, Long> lastRecordMs = lastRecordMs();
+        run();
+        if (lastRecordMs.values().stream().anyMatch(lastMs -> nowMs - lastMs >= inputs.time().idleMs())) {
+            closeWindows(nowMs, lastRecordMs);
+        }
+    }
+
+    void endInput() {
+        closeWindows(CatchUp.END, lastRecordMs());
+        commit();
+    }
+
+    private Map<StreamTask, Long> lastRecordMs() {
+        return tasks().collect(toMap(task -> task, StreamTask::lastRecordMs));
+    }
+
+    /** Closes windows by the rules of an application, except that the results of one round don't end the idle time of the next. */
+    private void closeWindows(long asOfMs, Map<StreamTask, Long> lastRecordMs) {
+        for (int round = 0; round <= inputs.flow().holdersInSeries(); round++) {
+            commit();
+            var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
+            var ends = new HashMap<TopicPartition, Long>();
+            tasks.forEach(task -> task.describe(committed, ends));
+            var catchUp = new CatchUp(inputs.flow());
+            catchUp.onOffsets(asOfMs, committed, ends);
+            tasks().forEach(task -> task.closeWindows(catchUp.byPartition(), requireNonNull(lastRecordMs.get(task)), () -> false));
+            run();
+        }
+    }
+
+    void commitWhenTold() {
+        commitsByItself = false;
+    }
+
+    void commit() {
+        if (inputs.loadsTables()) {
+            settle(TABLES_LOADING);
+        }
+        settle(InputLag.NONE);
+    }
+
+    private void settle(InputLag lag) {
+        do {
+            commitOnce();
+        } while (step(lag));
+        commitOnce();
+    }
+
+    void crash() {
+        close();
+        tasks.forEach(DrivenTask::open);
+        run();
+    }
+
+    void checkpoint() {
+        commit();
+        tasks.forEach(task -> task.tables.checkpoint(nowMs, true));
+    }
+
+    void rebalance() {
+        commit();
+        for (DrivenTask task : tasks) {
+            task.tables.checkpoint(nowMs, (task.id.partition() + rebalances) % 2 == 0);
+        }
+        rebalances++;
+        crash();
+    }
+
+    /** Closes the tasks, and drops their uncommitted work. */
+    void close() {
+        uncommitted.clear();
+        tasks.forEach(DrivenTask::close);
+    }
+
+    /** Processes the new records, as far as that needs no commit that the test has put off. */
+    void run() {
+        if (inputs.loadsTables()) {
+            run(TABLES_LOADING);
+        }
+        if (commitsByItself || !inputs.loadsTables()) {
+            run(InputLag.NONE);
+        }
+    }
+
+    private void run(InputLag lag) {
+        do {
+            step(lag);
+            if (commitsByItself) {
+                commitOnce();
+            }
+        } while (requireNonNull(global).hasUnreadInput() || tasks.stream().anyMatch(DrivenTask::hasUnreadInput));
+    }
+
+    /** Passes new records to the tasks and processes them. Returns whether there were any. */
+    private boolean step(InputLag lag) {
+        boolean processed = requireNonNull(global).step(nowMs, lag);
+        for (DrivenTask task : tasks) {
+            processed |= task.step(nowMs, lag);
+        }
+        return processed;
+    }
+
+    private void commitOnce() {
+        tasks.forEach(DrivenTask::commit);
+        for (Output output : List.copyOf(uncommitted)) {
+            log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
+        }
+        uncommitted.clear();
+    }
+
+    private void collect(
+            String topic,
+            int partition,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            long timestampMs,
+            @Nullable Headers headers) {
+        int chosen = partition >= 0 ? partition : log.partitionFor(topic, key, countOf(topic));
+        uncommitted.add(new Output(new TopicPartition(topic, chosen), key, value, timestampMs, headers));
+    }
+
+    private int countOf(String physicalTopic) {
+        return internalCounts.getOrDefault(physicalTopic, partitions);
+    }
+}
