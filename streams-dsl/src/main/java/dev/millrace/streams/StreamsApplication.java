@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -216,6 +217,21 @@ public final class StreamsApplication implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /**
+     * Declares that the input has ended. Once it is processed, the operators send the results that they hold back, upstream first. Each instance
+     * has to call this for its own tasks. The call may be repeated, and has to be after a crash.
+     *
+     * @return completes when all instances have committed all results; fails if the application stops before that
+     * @throws IllegalStateException before {@link #start}
+     */
+    public synchronized CompletableFuture<Void> endInput() {
+        if (supervising == null) {
+            throw new IllegalStateException(
+                    "Application '" + settings.applicationId() + "' is not started: call start() before endInput().");
+        }
+        return supervisor.endInput();
     }
 
     /**

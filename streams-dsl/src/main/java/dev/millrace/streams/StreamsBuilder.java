@@ -1,7 +1,7 @@
 package dev.millrace.streams;
 
-import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
@@ -107,16 +107,19 @@ public final class StreamsBuilder {
         return globalTable(topic, keyClass, valueClass, Materialized.with(null, null));
     }
 
-    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<K> keyClass, Class<V> valueClass, Materialized<K, V> materialized) {
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Class<K> keyClass, Class<V> valueClass, Materialized<K, V> materialized) {
         return TypedSources.globalTable(graph, topic, keyClass, valueClass, materialized);
     }
 
     /** Reads a topic as a global table whose keys are a part of the values. Name the store differently when the function changes. */
-    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
         return globalTable(topic, valueClass, key, Materialized.with(null, null));
     }
 
-    public <K, V> GlobalKTable<K, V> globalTable(String topic, Class<V> valueClass, Function<? super V, ? extends K> key, Materialized<K, V> materialized) {
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Class<V> valueClass, Function<? super V, ? extends K> key, Materialized<K, V> materialized) {
         return TypedSources.globalTable(graph, topic, valueClass, key, materialized);
     }
 
@@ -134,7 +137,8 @@ public final class StreamsBuilder {
         return globalTable(topic, Consumed.with(null, null), materialized);
     }
 
-    public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
         return graph.globalTable(topic, consumed, materialized);
     }
 

@@ -1,7 +1,5 @@
 package dev.millrace.streams;
 
-import dev.millrace.streams.runtime.GlobalState;
-import dev.millrace.streams.runtime.GlobalThread;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication.Event;
@@ -12,12 +10,16 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.runtime.Backoff;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
+import dev.millrace.streams.runtime.GlobalState;
+import dev.millrace.streams.runtime.GlobalThread;
+import dev.millrace.streams.runtime.InputWatcher;
 import dev.millrace.streams.runtime.ProcessIdentity;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.TickingClock;
 import dev.millrace.streams.runtime.TopicSetup;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,6 +61,10 @@ final class Supervisor implements StreamThread.Listener {
     private final CountDownLatch closeRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<InputWatcher> inputWatcher = new CompletableFuture<>();
+    /** Fails when the application has stopped. */
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+
     private final Backoff backoff = new Backoff();
 
     // Guarded by this, as is the start of a thread, so that none starts after a request to close.
@@ -100,6 +106,11 @@ final class Supervisor implements StreamThread.Listener {
             thread.close();
         }
         return threadsWanted == 0 ? 0 : threadsWanted--;
+    }
+
+    /** Completes on a thread of the common pool, so that the caller's actions may close the application. */
+    CompletableFuture<Void> endInput() {
+        return inputWatcher.thenCompose(InputWatcher::endInput).applyToEitherAsync(stop, ended -> null);
     }
 
     synchronized void requestClose() {
@@ -164,6 +175,12 @@ final class Supervisor implements StreamThread.Listener {
             requestClose();
             threads.values().forEach(StreamThread::close);
             workers.values().forEach(Thread::interrupt);
+            stop.completeExceptionally(
+                    failure != null
+                            ? failure
+                            : new StreamsException(
+                                    "Application '" + settings.applicationId()
+                                            + "' was closed before the end of its input was processed: start it and call endInput() again."));
             try {
                 become(failure == null ? ApplicationState.NOT_RUNNING : ApplicationState.ERROR);
             } finally {
@@ -182,7 +199,11 @@ final class Supervisor implements StreamThread.Listener {
                 });
             }
             frontEnd.onGlobalState(null);
-            supervise(made);
+            try (var watcher =
+                    InputWatcher.open(made, () -> threads.values().forEach(StreamThread::requestCommit), this::fail)) {
+                inputWatcher.complete(watcher);
+                supervise(made);
+            }
         }
     }
 

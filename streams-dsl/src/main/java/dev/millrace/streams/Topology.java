@@ -1,13 +1,14 @@
 package dev.millrace.streams;
 
-import java.util.LinkedHashSet;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopologyPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -59,8 +60,27 @@ public final class Topology {
     /** Returns the topics that the topology reads and that must exist before it runs, including those of global tables. */
     public Set<String> sourceTopics() {
         var topics = new LinkedHashSet<>(plan.externalSourceTopics());
-        topics.addAll(plan.globalSubTopology().sourceTopics());
+        topics.addAll(globalTopics());
         return topics;
+    }
+
+    /** Returns the source topics of the tables that streams look up. */
+    public Set<String> tableTopics() {
+        var topics = new TreeSet<>(plan.tableTopics());
+        topics.addAll(globalTopics());
+        return topics;
+    }
+
+    /** Returns the source topics of global tables. The application's group has no offsets for them. */
+    public Set<String> globalTopics() {
+        return plan.globalSubTopology().sourceTopics();
+    }
+
+    /** Returns whether an operator holds results back that {@link StreamsApplication#endInput} would send. */
+    public boolean holdsResults() {
+        return plan.subTopologies().stream()
+                .flatMap(sub -> sub.nodes().stream())
+                .anyMatch(node -> node.step().holdsResults());
     }
 
     /** Returns the topics that the topology writes to, without the application's internal topics. */

@@ -349,33 +349,60 @@ public interface KStream<K, V> {
      * Joins each record with the row that the global table has at that moment under the key that the selector returns. The stream is not
      * repartitioned. Records with a null value are dropped and counted.
      */
-    default <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
+    default <KT, VT, VR> JoinedStream<K, V, VR> join(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
         return join(table, keySelector, joiner, null);
     }
 
-    default <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoiner<? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+    default <KT, VT, VR> JoinedStream<K, V, VR> join(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoiner<? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named) {
         return join(table, keySelector, (key, value, row) -> joiner.apply(value, row), named);
     }
 
-    default <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
+    default <KT, VT, VR> JoinedStream<K, V, VR> join(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
         return join(table, keySelector, joiner, null);
     }
 
-    <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named);
+    <KT, VT, VR> JoinedStream<K, V, VR> join(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named);
 
     /** Joins as {@link #join(GlobalKTable, KeyValueMapper, ValueJoiner)} does. For a record without a row, the joiner receives null. */
-    default <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
+    default <KT, VT, VR> KStream<K, VR> leftJoin(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoiner<? super V, ? super VT, ? extends VR> joiner) {
         return leftJoin(table, keySelector, joiner, null);
     }
 
-    default <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoiner<? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+    default <KT, VT, VR> KStream<K, VR> leftJoin(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoiner<? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named) {
         return leftJoin(table, keySelector, (key, value, row) -> joiner.apply(value, row), named);
     }
 
-    default <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
+    default <KT, VT, VR> KStream<K, VR> leftJoin(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner) {
         return leftJoin(table, keySelector, joiner, null);
     }
 
-    <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named);
-
+    <KT, VT, VR> KStream<K, VR> leftJoin(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named);
 }

@@ -45,7 +45,8 @@ public abstract class Operator {
     public void afterStep() {}
 
     /**
-     * Closes the windows that no further record is expected for. Operators upstream have sent their results by then.
+     * Closes the windows that no further record is expected for. Operators upstream have sent their results by then. An operator that
+     * sends results here must have a step whose {@code holdsResults} is true.
      *
      * @see EventClock#onIdle
      */

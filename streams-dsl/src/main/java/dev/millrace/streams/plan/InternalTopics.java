@@ -47,6 +47,11 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
     }
 
     @Override
+    public InputPlan inputPlan() {
+        return InputPlan.of(this);
+    }
+
+    @Override
     public Set<String> externalInputs() {
         return plan.externalSourceTopics();
     }

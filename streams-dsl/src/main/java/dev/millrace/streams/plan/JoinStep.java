@@ -1,7 +1,7 @@
 package dev.millrace.streams.plan;
 
-import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import java.util.List;
 
@@ -39,6 +39,11 @@ public sealed interface JoinStep extends Step {
         @Override
         public List<StoreSpec> stores() {
             return List.of(left.records(), left.waiting(), right.records(), right.waiting());
+        }
+
+        @Override
+        public boolean holdsResults() {
+            return true;
         }
     }
 

@@ -27,12 +27,15 @@ final class PlanDescription {
     }
 
     static String of(TopologyPlan plan) {
-        List<SubTopology> subs = Stream.concat(plan.subTopologies().stream(), plan.globalTables().stream()).toList();
+        List<SubTopology> subs = Stream.concat(plan.subTopologies().stream(), plan.globalTables().stream())
+                .toList();
         var description = new PlanDescription(subs);
         var text = new StringBuilder("Topologies:\n ");
         for (SubTopology sub : subs) {
             boolean global = plan.globalTables().contains(sub);
-            text.append("  Sub-topology: ").append(sub.id()).append(global ? " for global store (will not generate tasks)\n" : "\n");
+            text.append("  Sub-topology: ")
+                    .append(sub.id())
+                    .append(global ? " for global store (will not generate tasks)\n" : "\n");
             sub.nodes().stream().sorted(description.biggestFirst).forEach(node -> text.append("    ")
                     .append(description.node(node))
                     .append('\n'));

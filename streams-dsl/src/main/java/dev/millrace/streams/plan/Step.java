@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Step
         permits Step.Source,
                 Step.Sink,
-                Step.SideStream, Step.GlobalTable,
+                Step.SideStream,
+                Step.GlobalTable,
                 StreamStep,
                 TableStep,
                 WindowStep,
@@ -69,6 +70,11 @@ public sealed interface Step
     /** Returns the tables that this step reads by key, besides its parents. They run in the same task. */
     default List<PlanNode> lookups() {
         return List.of();
+    }
+
+    /** Returns whether the step sends results only when time has passed, so that idle input or the end of the input releases some. */
+    default boolean holdsResults() {
+        return false;
     }
 
     /** Returns whether records of different inputs meet here by key. */

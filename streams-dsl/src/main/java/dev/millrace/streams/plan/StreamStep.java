@@ -61,6 +61,11 @@ public sealed interface StreamStep extends Step {
         public List<PlanNode> lookups() {
             return sharedStores.values().stream().distinct().toList();
         }
+
+        @Override
+        public boolean holdsResults() {
+            return timers.stream().anyMatch(timer -> !timer.wallClock());
+        }
     }
 
     /** A processor's store of timers. */

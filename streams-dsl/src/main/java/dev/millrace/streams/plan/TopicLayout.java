@@ -29,6 +29,10 @@ public interface TopicLayout {
 
     List<OperatorNode> operators();
 
+    default InputPlan inputPlan() {
+        return InputPlan.NONE;
+    }
+
     /** Returns this layout with other names on the broker for some internal topics. */
     TopicLayout withNames(Map<String, String> renamed);
 

@@ -1,14 +1,16 @@
 package dev.millrace.streams.plan;
 
-import java.util.stream.Collectors;
-import dev.millrace.streams.errors.TopologyException;
 import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.errors.TopologyException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A complete topology as data. Internal topics are named without the application's id; {@link InternalTopics} adds it.
@@ -16,7 +18,10 @@ import java.util.Set;
  * @param globalTables from a source to a table each; they have no tasks
  */
 public record TopologyPlan(
-        List<SubTopology> subTopologies, List<SubTopology> globalTables, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
+        List<SubTopology> subTopologies,
+        List<SubTopology> globalTables,
+        Map<String, RepartitionTopic> repartitionTopics,
+        TimePolicy time) {
 
     public static TopologyPlan of(
             List<PlanNode> nodes, Map<String, RepartitionTopic> repartitionTopics, TimePolicy time) {
@@ -35,14 +40,16 @@ public record TopologyPlan(
         var subTopologies = new ArrayList<SubTopology>();
         var globalTables = new ArrayList<SubTopology>();
         Map<Boolean, List<List<PlanNode>>> byGlobal = grouped.values().stream()
-                .collect(Collectors.partitioningBy(members -> members.get(members.size() - 1).step() instanceof Step.GlobalTable));
+                .collect(Collectors.partitioningBy(
+                        members -> members.get(members.size() - 1).step() instanceof Step.GlobalTable));
         for (List<PlanNode> members : requireNonNull(byGlobal.get(false))) {
             subTopologies.add(new SubTopology(subTopologies.size(), List.copyOf(members)));
         }
         for (List<PlanNode> members : requireNonNull(byGlobal.get(true))) {
             globalTables.add(new SubTopology(subTopologies.size() + globalTables.size(), List.copyOf(members)));
         }
-        var plan = new TopologyPlan(List.copyOf(subTopologies), List.copyOf(globalTables), Map.copyOf(repartitionTopics), time);
+        var plan = new TopologyPlan(
+                List.copyOf(subTopologies), List.copyOf(globalTables), Map.copyOf(repartitionTopics), time);
         plan.requireOwnGlobalTopics();
         return plan;
     }
@@ -65,7 +72,8 @@ public record TopologyPlan(
     /** Returns the nodes of all global tables, which one task of each instance runs. */
     public SubTopology globalSubTopology() {
         return new SubTopology(
-                subTopologies.size(), globalTables.stream().flatMap(table -> table.nodes().stream()).toList());
+                subTopologies.size(),
+                globalTables.stream().flatMap(table -> table.nodes().stream()).toList());
     }
 
     /** Returns the topics that tasks read and that must exist before the application starts. */
@@ -74,6 +82,23 @@ public record TopologyPlan(
         subTopologies.forEach(sub -> topics.addAll(sub.sourceTopics()));
         topics.removeAll(repartitionTopics.keySet());
         return topics;
+    }
+
+    /** Returns the external topics whose records reach a table that a stream looks up, without those of global tables. */
+    public Set<String> tableTopics() {
+        var topics = new InternalTopics("", this);
+        var read = new HashSet<String>();
+        for (SubTopology sub : subTopologies) {
+            Map<PlanNode, TopicFlow.Feed> feeds = TopicFlow.feedsOf(sub, topics);
+            for (PlanNode node : sub.nodes()) {
+                if (node.step() instanceof JoinStep.WithTable join) {
+                    read.addAll(requireNonNull(feeds.get(join.table())).topics());
+                }
+            }
+        }
+        read.addAll(TopicFlow.of(topics).upstreamOf(read));
+        read.retainAll(externalSourceTopics());
+        return read;
     }
 
     /** Returns the external topics that the application writes to. */

@@ -1,8 +1,10 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes the records of one partition for an {@link OperatorChain}. */
@@ -24,12 +26,10 @@ final class ChainSource implements TaskGraph.Source {
         SerdeUse serde = source.serdes.key();
         byte[] bytes = record.key();
         try {
-            key = bytes == null ? null : source.keyDeserializer.deserialize(record.topic(), record.headers(), bytes);
+            key = read(source.keyDeserializer, record, bytes);
             serde = source.serdes.value();
             bytes = record.value();
-            value = bytes == null
-                    ? null
-                    : source.valueDeserializer.deserialize(record.topic(), record.headers(), bytes);
+            value = read(source.valueDeserializer, record, bytes);
         } catch (RuntimeException e) {
             context.deserializationFailed(record, serde, bytes, e);
             return InputQueue.NO_TIMESTAMP;
@@ -44,6 +44,27 @@ final class ChainSource implements TaskGraph.Source {
             context.extractionFailed(record, source.name(), key, value, e);
             return InputQueue.NO_TIMESTAMP;
         }
+    }
+
+    @Override
+    public long peek(ConsumerRecord<byte[], byte[]> record, long partitionTimeMs) {
+        if (source.timestampExtractor == TimestampExtractor.RECORD_TIME) {
+            return record.timestamp();
+        }
+        try {
+            return source.timestampOf(
+                    record,
+                    read(source.keyDeserializer, record, record.key()),
+                    read(source.valueDeserializer, record, record.value()),
+                    partitionTimeMs);
+        } catch (RuntimeException handledWhenPrepared) {
+            return InputQueue.NO_TIMESTAMP;
+        }
+    }
+
+    private static @Nullable Object read(
+            Deserializer<Object> deserializer, ConsumerRecord<?, ?> record, byte @Nullable [] bytes) {
+        return bytes == null ? null : deserializer.deserialize(record.topic(), record.headers(), bytes);
     }
 
     @Override

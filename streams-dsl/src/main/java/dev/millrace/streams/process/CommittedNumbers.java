@@ -30,9 +30,9 @@ final class CommittedNumbers {
         partitionTimeMs = latestMs;
     }
 
-    /** Returns a number of the store with the given changelog. Its name is a hash, since the metadata is small. */
+    /** Returns a number of the store with the given changelog. */
     CommittedLong open(String changelog, char tag, long initial) {
-        String name = Integer.toUnsignedString(changelog.hashCode(), Character.MAX_RADIX) + tag;
+        String name = nameOf(changelog, tag);
         var number = new CommittedLong(committed.getOrDefault(name, initial));
         if (numbers.put(name, number) != null) {
             throw new TopologyException("The name of changelog '" + changelog
@@ -44,6 +44,11 @@ final class CommittedNumbers {
                     + "call repartition() before some of them.");
         }
         return number;
+    }
+
+    /** Returns the name of a number in the metadata. It is a hash, since the metadata is small. */
+    static String nameOf(String owner, char tag) {
+        return Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX) + tag;
     }
 
     EventClock openClock(String changelog, long graceMs, TimePolicy policy) {

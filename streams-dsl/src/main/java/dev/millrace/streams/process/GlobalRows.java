@@ -1,25 +1,27 @@
 package dev.millrace.streams.process;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.operator.TableLookup;
+import dev.millrace.streams.state.ByteTable;
+import dev.millrace.streams.state.Cursor;
+import dev.millrace.streams.state.KeyRange;
+import dev.millrace.streams.state.ReadOnlyKeyValueStore;
+import dev.millrace.streams.state.Row;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.nio.ByteBuffer;
-import dev.millrace.streams.state.ByteTable;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import dev.millrace.streams.state.Cursor;
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.header.Header;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.kstream.KeyValue;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.millrace.streams.state.ReadOnlyKeyValueStore;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import dev.millrace.streams.state.Row;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
-import dev.millrace.streams.operator.TableLookup;
 import org.apache.kafka.common.utils.Utils;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One task's typed view of a global table. A row keeps the value and the headers as the topic has them, so stored rows stay right when the
  * program reads further fields.
@@ -50,14 +52,17 @@ final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Obj
         Header[] headers = record.headers().toArray();
         int size = Long.BYTES + Integer.BYTES + record.value().length;
         for (Header header : headers) {
-            size += 2 * Integer.BYTES + Utils.utf8Length(header.key()) + (header.value() == null ? 0 : header.value().length);
+            size += 2 * Integer.BYTES
+                    + Utils.utf8Length(header.key())
+                    + (header.value() == null ? 0 : header.value().length);
         }
         ByteBuffer row = ByteBuffer.allocate(size).putLong(record.timestamp()).putInt(headers.length);
         for (Header header : headers) {
             write(row, Utils.utf8(header.key()));
             write(row, header.value());
         }
-        rows.restore(keySerializer.serialize(topic, key), row.put(record.value()).array());
+        rows.restore(
+                keySerializer.serialize(topic, key), row.put(record.value()).array());
     }
 
     void delete(Object key) {

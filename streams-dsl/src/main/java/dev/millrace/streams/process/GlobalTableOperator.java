@@ -1,8 +1,9 @@
 package dev.millrace.streams.process;
 
-import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import org.jspecify.annotations.Nullable;
+
 /** Writes the records of a topic to a global table. A null value deletes the key. */
 final class GlobalTableOperator extends Operator {
 

@@ -15,4 +15,14 @@ public interface InputLag {
     default long idleMsMax() {
         return 0;
     }
+
+    /** Returns the number of waiting records above which no more are fetched for a partition. */
+    default int bufferedMax() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Returns whether rows of the tables that go first are still on their way, so that streams have to wait. */
+    default boolean tablesLoading() {
+        return false;
+    }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.plan.InputRule;
+import dev.millrace.streams.plan.TimePolicy;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -15,6 +17,7 @@ final class InputQueue {
     static final long NO_TIMESTAMP = -1;
 
     final TopicPartition partition;
+    final InputRule rule;
     private final TaskGraph.Source source;
     private final ArrayDeque<List<ConsumerRecord<byte[], byte[]>>> batches = new ArrayDeque<>();
     private List<ConsumerRecord<byte[], byte[]>> batch = List.of();
@@ -26,11 +29,18 @@ final class InputQueue {
 
     private long headTimestampMs = NO_TIMESTAMP;
     private long partitionTimeMs;
+    private long previousMs = NO_TIMESTAMP;
+
+    /** The event time of a head that jumps, and the first other event time behind it. */
+    private long jumpMs = NO_TIMESTAMP;
+
+    private long afterJumpMs = NO_TIMESTAMP;
 
     /** Since when the task has waited for this partition while others had records; null while it does not. */
     private @Nullable Long emptySinceMs;
 
-    InputQueue(TopicPartition partition, TaskGraph.Source source, long partitionTimeMs) {
+    InputQueue(TopicPartition partition, TaskGraph.Source source, InputRule rule, long partitionTimeMs) {
+        this.rule = rule;
         this.partition = partition;
         this.source = source;
         this.partitionTimeMs = partitionTimeMs;
@@ -41,6 +51,7 @@ final class InputQueue {
             batches.add(polled);
             waiting += polled.size();
             emptySinceMs = null;
+            jumpMs = NO_TIMESTAMP;
         }
     }
 
@@ -82,6 +93,45 @@ final class InputQueue {
         return head == null ? NO_TIMESTAMP : headTimestampMs;
     }
 
+    /**
+     * Returns the time that decides the turn of the head, which must exist. A wrong timestamp in the future would hold up all records behind it,
+     * so a head that jumps goes no later than those.
+     */
+    long turnMs() {
+        return headJumps() && afterJumpMs() >= 0 ? Math.min(headTimestampMs, afterJumpMs) : headTimestampMs;
+    }
+
+    /** Returns whether the head jumps, and no record behind it tells yet whether its timestamp is wrong. */
+    boolean isTurnUnknown() {
+        return headJumps() && afterJumpMs() < 0;
+    }
+
+    private boolean headJumps() {
+        return rule.jumpMsMax() != TimePolicy.NEVER
+                && headTimestampMs - Math.max(0, partitionTimeMs) > rule.jumpMsMax();
+    }
+
+    private long afterJumpMs() {
+        if (jumpMs != headTimestampMs) {
+            jumpMs = headTimestampMs;
+            afterJumpMs = otherTimeIn(batch, next);
+            for (var later = batches.iterator(); afterJumpMs < 0 && later.hasNext(); ) {
+                afterJumpMs = otherTimeIn(later.next(), 0);
+            }
+        }
+        return afterJumpMs;
+    }
+
+    private long otherTimeIn(List<ConsumerRecord<byte[], byte[]>> records, int from) {
+        for (int index = from; index < records.size(); index++) {
+            long timestampMs = source.peek(records.get(index), partitionTimeMs);
+            if (timestampMs >= 0 && timestampMs != headTimestampMs) {
+                return timestampMs;
+            }
+        }
+        return NO_TIMESTAMP;
+    }
+
     /** Processes the next record. */
     void processHead() {
         ConsumerRecord<byte[], byte[]> record = head;
@@ -89,7 +139,13 @@ final class InputQueue {
             throw new IllegalStateException("Nothing waits in " + partition);
         }
         head = null;
-        partitionTimeMs = Math.max(partitionTimeMs, headTimestampMs);
+        if (headTimestampMs != previousMs) {
+            // A jump counts once a second record with another time confirms it.
+            partitionTimeMs =
+                    Math.max(partitionTimeMs, headJumps() ? Math.min(headTimestampMs, previousMs) : headTimestampMs);
+            previousMs = headTimestampMs;
+            jumpMs = NO_TIMESTAMP;
+        }
         source.process(record, headTimestampMs);
     }
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
@@ -105,6 +106,12 @@ final class NodeSetup implements OperatorSetup {
         return requireNonNull(operator);
     }
 
+    /** Closes the operator's windows and sends their results. Returns false if the time was up before. */
+    boolean onIdle(Idleness idleness, BooleanSupplier timeIsUp) {
+        operator().onIdle(idleness);
+        return flush(timeIsUp);
+    }
+
     /** Flushes the operator, then its stores. Returns false if the time was up before. */
     boolean flush(BooleanSupplier timeIsUp) {
         boolean done = operator().flush(timeIsUp);
@@ -187,7 +194,11 @@ final class NodeSetup implements OperatorSetup {
         var step = (Step.GlobalTable) table.step();
         StoreSpec store = step.store();
         Defaults defaults = blueprint.defaults();
-        return new GlobalRows(step.topic(), blueprint.globalStores().apply(store).rows(), defaults.keySerde(store.keySerde()), defaults.forInput(store.valueSerde(), false, table.name()));
+        return new GlobalRows(
+                step.topic(),
+                blueprint.globalStores().apply(store).rows(),
+                defaults.keySerde(store.keySerde()),
+                defaults.forInput(store.valueSerde(), false, table.name()));
     }
 
     @Override

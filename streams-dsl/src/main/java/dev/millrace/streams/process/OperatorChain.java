@@ -1,8 +1,8 @@
 package dev.millrace.streams.process;
 
-import java.util.Optional;
-import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.plan.InputPlan;
+import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** The operators and stores of a task, in the order of the program: the results of one may change the next. */
 final class OperatorChain implements TaskGraph {
 
+    final WindowClosing closing;
+
     private final TaskContext context;
+    private final InputPlan inputs;
     private final InternalTopics topics;
     private final CommittedNumbers numbers;
     private final Map<PlanNode, NodeSetup> nodes = new LinkedHashMap<>();
@@ -30,6 +34,8 @@ final class OperatorChain implements TaskGraph {
 
     /** Sources by the topic's name on the broker. */
     private final Map<String, SourceOperator> sources = new HashMap<>();
+
+    private long lastRecordMs;
 
     OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
         this.context = new TaskContext(task.id(), task.collector(), blueprint);
@@ -44,6 +50,12 @@ final class OperatorChain implements TaskGraph {
                 source.topics().forEach(topic -> sources.put(topics.physical(topic), (SourceOperator) operator));
             }
         }
+        this.inputs = topics.inputPlan();
+        this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers);
+    }
+
+    long lastRecordMs() {
+        return lastRecordMs;
     }
 
     /** Returns the stores of one value per key and window. */
@@ -62,7 +74,8 @@ final class OperatorChain implements TaskGraph {
     /** Returns the global table with this store, if the task writes it. */
     Optional<GlobalRows> globalTable(String store) {
         return nodes.entrySet().stream()
-                .filter(node -> node.getKey().step() instanceof Step.GlobalTable table && table.store().name().equals(store))
+                .filter(node -> node.getKey().step() instanceof Step.GlobalTable table
+                        && table.store().name().equals(store))
                 .map(node -> node.getValue().globalTable(node.getKey()))
                 .findAny();
     }
@@ -74,6 +87,11 @@ final class OperatorChain implements TaskGraph {
     }
 
     @Override
+    public InputRule ruleOf(String topic) {
+        return inputs.ruleOf(topic);
+    }
+
+    @Override
     public Map<String, RestorableStore> changelogs() {
         var changelogs = new HashMap<String, RestorableStore>();
         nodes.values().forEach(node -> changelogs.putAll(node.changelogs));
@@ -82,6 +100,7 @@ final class OperatorChain implements TaskGraph {
 
     @Override
     public void start() {
+        lastRecordMs = context.wallClockMs();
         operators.forEach(Operator::start);
     }
 
@@ -94,17 +113,13 @@ final class OperatorChain implements TaskGraph {
 
     @Override
     public void afterStep(long nowMs) {
+        if (context.takeHadRecords()) {
+            lastRecordMs = context.wallClockMs();
+            closing.onRecords();
+        }
         context.betweenRecords();
         operators.forEach(Operator::afterStep);
         context.drops.maybeReport(context.taskId, nowMs);
-    }
-
-    @Override
-    public void onIdle(Idleness idleness) {
-        for (NodeSetup node : nodes.values()) {
-            node.operator().onIdle(idleness);
-            node.flush(() -> false);
-        }
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.millrace.streams.process;
 
-import java.util.Optional;
-import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.ProcessorStore;
+import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.Tables;
 import dev.millrace.streams.state.TaskStore;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -22,16 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a sub-topology on one partition: {@code add} takes records, {@code step} processes some of them, {@code flush} sends
  * the updates of its stores. It uses no client and no clock. One thread at a time.
- *
- * <p>With several input partitions, the record with the lowest event time is next. The task waits for an empty partition
- * only while the broker has more records for it, and then for {@link InputLag#idleMsMax}.
  */
 public final class StreamTask {
 
     private final TaskId id;
     private final TaskGraph graph;
     private final Counters counters;
-    private final InputQueue[] queues;
+    private final InputMerge merge;
     private final Map<TopicPartition, InputQueue> byPartition = new HashMap<>();
 
     /**
@@ -79,9 +76,9 @@ public final class StreamTask {
             if (source == null) {
                 throw new IllegalArgumentException("Task " + id + " does not read " + partition);
             }
-            byPartition.put(partition, new InputQueue(partition, source, timeMs));
+            byPartition.put(partition, new InputQueue(partition, source, graph.ruleOf(partition.topic()), timeMs));
         });
-        queues = byPartition.values().toArray(new InputQueue[0]);
+        merge = new InputMerge(byPartition.values());
     }
 
     private static Map<TopicPartition, @Nullable OffsetAndMetadata> offsetsWith(
@@ -129,7 +126,7 @@ public final class StreamTask {
         graph.beforeStep();
         int processed = 0;
         while (processed < recordsMax) {
-            InputQueue queue = queues.length == 1 ? single() : earliest(lag, nowMs);
+            InputQueue queue = merge.next(lag, nowMs);
             if (queue == null) {
                 break;
             }
@@ -144,6 +141,29 @@ public final class StreamTask {
         }
         graph.afterStep(nowMs);
         return processed;
+    }
+
+    /** Returns the wall-clock time of the task's last record, or of its start. */
+    public long lastRecordMs() {
+        return graph instanceof OperatorChain chain ? chain.lastRecordMs() : Long.MAX_VALUE;
+    }
+
+    /**
+     * Lets the operators whose input is idle or has ended close their windows. Call it between steps.
+     *
+     * @param caughtUpMs see {@link CatchUp#byPartition}
+     * @param lastRecordMs the start of the time without input
+     * @return false if the time was up before all were closed; a later call continues
+     */
+    public boolean closeWindows(Map<TopicPartition, Long> caughtUpMs, long lastRecordMs, BooleanSupplier timeIsUp) {
+        List<WindowClosing.Input> inputs = byPartition.values().stream()
+                .map(queue -> new WindowClosing.Input(
+                        queue.partition.topic(),
+                        caughtUpMs.getOrDefault(queue.partition, CatchUp.UNKNOWN),
+                        queue.partitionTimeMs(),
+                        queue.size() > 0))
+                .toList();
+        return !(graph instanceof OperatorChain chain) || chain.closing.close(inputs, lastRecordMs, timeIsUp);
     }
 
     /** Sends the updates of all stores downstream and to the changelogs. Required before each commit. */
@@ -191,35 +211,6 @@ public final class StreamTask {
     /** Returns the stores that are restored from a changelog. */
     public List<StoreSpec> loggedStores() {
         return stores().stream().map(TaskStore::spec).filter(StoreSpec::logged).toList();
-    }
-
-    private @Nullable InputQueue single() {
-        return queues[0].headTimestampMs() == InputQueue.NO_TIMESTAMP ? null : queues[0];
-    }
-
-    private @Nullable InputQueue earliest(InputLag lag, long nowMs) {
-        InputQueue earliest = null;
-        long earliestMs = Long.MAX_VALUE;
-        for (InputQueue queue : queues) {
-            long timestampMs = queue.headTimestampMs();
-            if (timestampMs == InputQueue.NO_TIMESTAMP) {
-                if (lag.hasMore(queue.partition)) {
-                    return null;
-                }
-            } else if (earliest == null || timestampMs < earliestMs) {
-                earliest = queue;
-                earliestMs = timestampMs;
-            }
-        }
-        return earliest != null && lag.idleMsMax() > 0 && idles(lag.idleMsMax(), nowMs) ? null : earliest;
-    }
-
-    private boolean idles(long idleMsMax, long nowMs) {
-        boolean idles = false;
-        for (InputQueue queue : queues) {
-            idles |= queue.size() == 0 && queue.waitedMs(nowMs) < idleMsMax;
-        }
-        return idles;
     }
 
     private InputQueue queue(TopicPartition partition) {

@@ -1,11 +1,11 @@
 package dev.millrace.streams.process;
 
-import java.util.function.Function;
-import dev.millrace.streams.state.GlobalStore;
-import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.GlobalStore;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Function;
 
 /**
  * Settings that all tasks of an application share.
@@ -29,12 +29,20 @@ public record TaskBlueprint(
             FailurePolicy failurePolicy,
             int dirtyKeysMax,
             Counters counters) {
-        this(topics, defaults, failurePolicy, dirtyKeysMax, counters, InstantSource.fixed(Instant.EPOCH), GlobalStore::inMemory);
+        this(
+                topics,
+                defaults,
+                failurePolicy,
+                dirtyKeysMax,
+                counters,
+                InstantSource.fixed(Instant.EPOCH),
+                GlobalStore::inMemory);
     }
 
     /** Returns the settings for global tables. Each instance would write the same dead letters. */
     public TaskBlueprint withoutDeadLetters() {
-        var policy = new FailurePolicy(failurePolicy.deserialization(), failurePolicy.processing(), failurePolicy.production(), null);
+        var policy = new FailurePolicy(
+                failurePolicy.deserialization(), failurePolicy.processing(), failurePolicy.production(), null);
         return new TaskBlueprint(topics, defaults, policy, dirtyKeysMax, counters, wallClock, globalStores);
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.operator.OperatorContext;
@@ -36,6 +37,7 @@ final class TaskContext implements OperatorContext {
     private final FailurePolicy policy;
     private final InstantSource wallClock;
     private @Nullable ConsumerRecord<byte[], byte[]> record;
+    private boolean hadRecords;
     private @Nullable Headers headers;
 
     /** Null in a task without processors. */
@@ -55,6 +57,14 @@ final class TaskContext implements OperatorContext {
     void at(ConsumerRecord<byte[], byte[]> current) {
         record = current;
         headers = current.headers();
+        hadRecords = true;
+    }
+
+    /** Returns whether the task has had a record since the last call. */
+    boolean takeHadRecords() {
+        boolean had = hadRecords;
+        hadRecords = false;
+        return had;
     }
 
     /** Returns the current record. */

@@ -1,6 +1,6 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.state.RestorableStore;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -19,6 +19,11 @@ public interface TaskGraph extends AutoCloseable {
         /** Deserializes the record and returns its event time; a negative one if the record is dropped. */
         long prepare(ConsumerRecord<byte[], byte[]> record, long partitionTimeMs);
 
+        /** Returns the event time of a later record without any effect; a negative one if it is not known. */
+        default long peek(ConsumerRecord<byte[], byte[]> record, long partitionTimeMs) {
+            return record.timestamp();
+        }
+
         /** Passes the prepared record through the operators. */
         void process(ConsumerRecord<byte[], byte[]> record, long timestampMs);
     }
@@ -26,6 +31,10 @@ public interface TaskGraph extends AutoCloseable {
     /** Returns a new source for a partition of the topic, or null if the graph does not read it. */
     @Nullable
     Source source(String topic);
+
+    default InputRule ruleOf(String topic) {
+        return InputRule.BY_TIME;
+    }
 
     /** Returns the stores to restore, by their changelog topics. A changelog may be an input topic of the task. */
     Map<String, RestorableStore> changelogs();
@@ -37,9 +46,6 @@ public interface TaskGraph extends AutoCloseable {
     default void beforeStep() {}
 
     default void afterStep(long nowMs) {}
-
-    /** Closes the windows that no further record is expected for. Called between steps, while no record waits. */
-    default void onIdle(Idleness idleness) {}
 
     /** Sends the updates of all stores. Returns false if the time was up before all were sent. */
     boolean flush(BooleanSupplier timeIsUp);

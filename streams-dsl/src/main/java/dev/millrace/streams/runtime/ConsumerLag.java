@@ -13,16 +13,20 @@ final class ConsumerLag implements InputLag {
     private final Consumer<?, ?> consumer;
     private final boolean waits;
     private final long idleMsMax;
+    private final int bufferedMax;
     private final Map<TopicPartition, Boolean> answers = new HashMap<>();
+    private boolean tablesLoading;
 
     ConsumerLag(Consumer<?, ?> consumer, Settings settings) {
         this.consumer = consumer;
         this.waits = settings.waitsForSlowInput();
         this.idleMsMax = settings.taskIdleMsMax();
+        this.bufferedMax = settings.bufferedRecordsPerPartition();
     }
 
     /** Forgets the answers from before the last poll. */
-    void refresh() {
+    void refresh(InputStatus input) {
+        tablesLoading = input.tablesLoading();
         answers.clear();
     }
 
@@ -36,5 +40,15 @@ final class ConsumerLag implements InputLag {
     @Override
     public long idleMsMax() {
         return idleMsMax;
+    }
+
+    @Override
+    public int bufferedMax() {
+        return bufferedMax;
+    }
+
+    @Override
+    public boolean tablesLoading() {
+        return tablesLoading;
     }
 }

@@ -1,22 +1,25 @@
 package dev.millrace.streams.runtime;
 
-import java.util.concurrent.ConcurrentHashMap;
-import dev.millrace.streams.process.Counters;
-import dev.millrace.streams.state.GlobalStore;
-import java.time.InstantSource;
-import dev.millrace.streams.plan.InternalTopics;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
-import static java.util.Objects.requireNonNull;
+import dev.millrace.streams.state.GlobalStore;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs a topology of this library's own operators.
  *
  * @param globalStores by name; the global thread opens them before any task is built
  */
-public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, GlobalStore> globalStores) implements FrontEnd {
+public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, GlobalStore> globalStores)
+        implements FrontEnd {
 
     /** The assumed size of a changed entry, to convert the cache's size from bytes to entries. */
     private static final int ENTRY_BYTES = 128;
@@ -33,7 +36,8 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
     @Override
     public boolean hasPersistentStores() {
         return !topics.globalTopics().isEmpty()
-                || topics.plan().subTopologies().stream().anyMatch(sub -> !sub.stores().isEmpty());
+                || topics.plan().subTopologies().stream()
+                        .anyMatch(sub -> !sub.stores().isEmpty());
     }
 
     @Override

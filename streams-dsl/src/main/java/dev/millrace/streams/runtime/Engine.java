@@ -1,13 +1,11 @@
 package dev.millrace.streams.runtime;
 
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -17,16 +15,19 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shared by the threads of a running application. Immutable except for the counters and offsets, which are thread-safe. */
+/** Shared by the threads of a running application. Immutable except for the counters and the progress of the input, which are thread-safe. */
 public final class Engine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
@@ -42,6 +43,11 @@ public final class Engine {
     final Clock clock;
     final BooleanSupplier paused;
 
+    final InputPlan inputPlan;
+
+    /** Published by the {@link InputWatcher}. */
+    volatile InputStatus input = InputStatus.NONE;
+
     /** The offsets up to which this instance has read the topics of its global stores. */
     final Map<TopicPartition, Long> globalOffsets = new ConcurrentHashMap<>();
 
@@ -56,6 +62,7 @@ public final class Engine {
         this.settings = settings;
         this.frontEnd = frontEnd;
         this.topics = frontEnd.topics();
+        this.inputPlan = topics.inputPlan();
         this.processId = processId;
         this.clients = new Clients(settings, frontEnd, processId);
         this.stateSettings = StateSettings.parse(settings.given());

@@ -1,12 +1,10 @@
 package dev.millrace.streams.runtime;
 
-import org.jspecify.annotations.Nullable;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A topology in the form that the engine runs: its topics, and a way to build its tasks. Any thread. */
 public interface FrontEnd extends AutoCloseable {

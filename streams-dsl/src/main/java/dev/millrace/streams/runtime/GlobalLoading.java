@@ -1,10 +1,11 @@
 package dev.millrace.streams.runtime;
 
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+
 /** Tracks the first pass over the topics of global stores, and reports it to the front end. The global thread only. */
 final class GlobalLoading {
 
@@ -32,7 +33,8 @@ final class GlobalLoading {
             long loaded = before.loaded() + records.size();
             if (!records.isEmpty()) {
                 unread.put(partition, new Unread(before.endOffset(), loaded));
-                listener.onBatchLoaded(partition, records.get(records.size() - 1).offset(), records.size());
+                listener.onBatchLoaded(
+                        partition, records.get(records.size() - 1).offset(), records.size());
             }
             if (consumer.position(partition) >= before.endOffset()) {
                 unread.remove(partition);

@@ -1,12 +1,13 @@
 package dev.millrace.streams.runtime;
 
-import java.util.Map;
 import dev.millrace.streams.errors.MissingTopicException;
-import java.util.Set;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
-import org.apache.kafka.common.TopicPartition;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+
 /** The global stores of a front end, which a {@link GlobalThread} fills. The global thread only. */
 public interface GlobalState extends AutoCloseable {
 
@@ -17,7 +18,8 @@ public interface GlobalState extends AutoCloseable {
 
     /** Returns the failure for a topic that does not exist. */
     default RuntimeException missing(String topic) {
-        return new MissingTopicException("Topic '" + topic + "' of a global table does not exist: create it before the start.");
+        return new MissingTopicException(
+                "Topic '" + topic + "' of a global table does not exist: create it before the start.");
     }
 
     /** Moves the consumer to the first records that the stores lack, and returns the offsets at which they are loaded. */

@@ -1,28 +1,30 @@
 package dev.millrace.streams.runtime;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.ArrayList;
-import dev.millrace.streams.state.ChangelogExtent;
-import java.util.Collections;
-import java.util.Comparator;
-import dev.millrace.streams.state.GlobalStore;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import static java.util.stream.Collectors.toMap;
+
 import dev.millrace.streams.plan.PlanNode;
-import org.apache.kafka.common.serialization.Serde;
-import java.util.Set;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
-import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.Utils;
-import static java.util.stream.Collectors.toMap;
+import dev.millrace.streams.state.ChangelogExtent;
+import dev.millrace.streams.state.GlobalStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.utils.Utils;
+
 /** The global tables of a topology of this library, in the instance's local state. The global thread only. */
 final class GlobalTables implements GlobalState {
 
@@ -66,14 +68,17 @@ final class GlobalTables implements GlobalState {
                 shared.put(step.store().name(), table.store);
             }
         }
-        return extents.entrySet().stream().collect(toMap(Map.Entry::getKey, each -> each.getValue().end()));
+        return extents.entrySet().stream()
+                .collect(toMap(Map.Entry::getKey, each -> each.getValue().end()));
     }
 
     private LocalGlobalTable open(Step.GlobalTable step) {
         StoreSpec spec = step.store();
         // Rows are found by the bytes of their keys, so another serde needs other rows.
-        Serde<?> keys = spec.keySerde() != null ? spec.keySerde() : blueprint.defaults().keySerde();
-        String layout = String.join(" ", spec.name(), keys == null ? "" : keys.getClass().getName(), spec.layout());
+        Serde<?> keys =
+                spec.keySerde() != null ? spec.keySerde() : blueprint.defaults().keySerde();
+        String layout = String.join(
+                " ", spec.name(), keys == null ? "" : keys.getClass().getName(), spec.layout());
         var table = new LocalGlobalTable(step.topic(), spec.name(), layout, engine.state.openGlobal(step.topic()));
         if (tables.isEmpty()) {
             engine.state.budget().addThreads(1);
@@ -96,7 +101,10 @@ final class GlobalTables implements GlobalState {
             heapBytes += table.store.rows().heapBytes();
         }
         if (heapBytes > engine.state.budget().rowBytesPerThread()) {
-            Collections.max(tables, Comparator.comparingLong(table -> table.store.rows().heapBytes())).checkpoint(nowMs, true);
+            Collections.max(
+                            tables,
+                            Comparator.comparingLong(table -> table.store.rows().heapBytes()))
+                    .checkpoint(nowMs, true);
         }
     }
 

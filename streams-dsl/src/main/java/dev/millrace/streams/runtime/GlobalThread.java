@@ -1,28 +1,29 @@
 package dev.millrace.streams.runtime;
 
-import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import java.util.concurrent.CountDownLatch;
+import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.RecordCollector;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskGraph;
+import dev.millrace.streams.process.TaskSetup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.millrace.streams.process.InputLag;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import dev.millrace.streams.process.RecordCollector;
-import dev.millrace.streams.process.StreamTask;
-import dev.millrace.streams.errors.StreamsException;
-import dev.millrace.streams.process.TaskGraph;
-import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.process.TaskSetup;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.errors.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+
 /** Keeps the global stores of an instance up to date: one task that reads all partitions of their topics. */
 public final class GlobalThread implements AutoCloseable {
 
@@ -44,7 +45,8 @@ public final class GlobalThread implements AutoCloseable {
     }
 
     /** Returns when the stores hold the topics as of this call, or when the application closes. */
-    public void start(BooleanSupplier closing, java.util.function.Consumer<Throwable> onFailure) throws InterruptedException {
+    public void start(BooleanSupplier closing, java.util.function.Consumer<Throwable> onFailure)
+            throws InterruptedException {
         thread.setUncaughtExceptionHandler((failed, cause) -> onFailure.accept(cause));
         thread.start();
         boolean ready = false;

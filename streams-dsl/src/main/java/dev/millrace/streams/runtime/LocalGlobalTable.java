@@ -1,15 +1,16 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.disk.DiskStorage;
 import dev.millrace.streams.state.ChangelogExtent;
 import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.disk.DiskStorage;
 import dev.millrace.streams.state.GlobalStore;
 import java.util.HashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The files of one global table, and its checkpoints. Rows may be ahead of the offsets in a checkpoint: replaying a record is harmless. The
  * global thread only.
@@ -58,7 +59,8 @@ final class LocalGlobalTable implements AutoCloseable {
         }
         Map<Integer, Long> offsets = GlobalStore.offsetsOf(checkpoint);
         for (Map.Entry<TopicPartition, ChangelogExtent> each : extents.entrySet()) {
-            Checkpoint ofPartition = checkpoint.at(offsets.getOrDefault(each.getKey().partition(), 0L));
+            Checkpoint ofPartition =
+                    checkpoint.at(offsets.getOrDefault(each.getKey().partition(), 0L));
             String conflict = each.getValue().conflictWith(ofPartition, store.layout(), wallClockMs);
             if (conflict != null) {
                 LOG.warn("A global table is read again in full: topic={} reason={}", topic, conflict);

@@ -95,6 +95,7 @@ public final class StreamThread implements Runnable {
 
     private @Nullable ProducerSession session;
     private @Nullable RuntimeException failedInRebalance;
+    private InputStatus appliedInput = InputStatus.NONE;
     private boolean hadProducer;
     private boolean joined;
     private boolean workLeft;
@@ -320,10 +321,28 @@ public final class StreamThread implements Runnable {
             workLeft = false;
             return;
         }
-        lag.refresh();
+        lag.refresh(engine.input);
         long nowMs = clock.nowMs();
         long workMs = Math.max(WORK_MS_MIN, Math.min(workMsMax(), committer.untilDueMs()));
         workLeft = turns.process(tasks.runningTasks(), nowMs + workMs, lag);
+        closeWindows(clock.nowMs() + workMsMax());
+    }
+
+    /** Passes a new status of the input to the tasks. Many windows close in several steps, each with its own commit. */
+    @SuppressWarnings("ReferenceEquality") // An equal status is new to a task that was rebuilt or has had records.
+    private void closeWindows(long deadlineMs) {
+        InputStatus input = engine.input;
+        if (input.caughtUpMs().isEmpty() || input == appliedInput) {
+            return;
+        }
+        for (StreamTask task : tasks.runningTasks()) {
+            if (!task.closeWindows(input.caughtUpMs(), task.lastRecordMs(), () -> clock.roughlyNowMs() >= deadlineMs)) {
+                workLeft = true;
+                committer.request();
+                return;
+            }
+        }
+        appliedInput = input;
     }
 
     private long workMsMax() {
@@ -424,6 +443,9 @@ public final class StreamThread implements Runnable {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             joined = true;
+            if (engine.inputPlan.loadsTables()) {
+                committer.request(); // A new instance waits for this one's offsets.
+            }
             topics.start();
             if (failedInRebalance == null && tasks.extendsBuiltTask(partitions)) {
                 failedInRebalance = new DeliveryException(

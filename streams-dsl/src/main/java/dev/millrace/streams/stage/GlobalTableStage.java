@@ -1,30 +1,32 @@
 package dev.millrace.streams.stage;
 
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.GlobalKTable;
-import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.kstream.KeyValueMapper;
-import java.util.List;
-import java.util.Map;
 import dev.millrace.streams.kstream.Materialized;
-import org.jspecify.annotations.Nullable;
+import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.plan.PlanNode;
-import org.apache.kafka.common.serialization.Serde;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
-import dev.millrace.streams.kstream.TimestampExtractor;
-import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.record.stored.InferredSerde;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
 /** A global table while the program builds its topology. */
-record GlobalTableStage<K, V>(TopologyGraph graph, PlanNode node, @Nullable String queryableStoreName)
-        implements GlobalKTable<K, V> {
+record GlobalTableStage<K, V>(
+        TopologyGraph graph, PlanNode node, @Nullable String queryableStoreName) implements GlobalKTable<K, V> {
 
     /** A global table ignores event time, so no timestamp is invalid. */
     private static final TimestampExtractor ANY_TIME = (record, partitionTimeMs) -> Math.max(0, record.timestamp());
 
     static <K, V> GlobalTableStage<K, V> add(
             TopologyGraph graph, String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
-        String storeName = materialized.storeName() != null ? materialized.storeName() : graph.nextStoreName(topic + "-");
+        String storeName =
+                materialized.storeName() != null ? materialized.storeName() : graph.nextStoreName(topic + "-");
         String sourceName = consumed.name() != null ? consumed.name() + "-source" : graph.nextName("KSTREAM-SOURCE-");
         String name = consumed.name() != null ? consumed.name() : graph.nextName("KTABLE-SOURCE-");
         Serde<K> keys = Options.or(consumed.keySerde(), materialized.keySerde());
@@ -41,11 +43,26 @@ record GlobalTableStage<K, V>(TopologyGraph graph, PlanNode node, @Nullable Stri
      * @param keyOrigin the class that the keys are taken from; rows that were stored for another one are read again
      */
     static <S, K, V> GlobalTableStage<K, V> addTyped(
-            TopologyGraph graph, String topic, Consumed<S, V> consumed, KeyValueMapper<S, V, K> keys, Class<?> keyOrigin, @Nullable String storeName) {
+            TopologyGraph graph,
+            String topic,
+            Consumed<S, V> consumed,
+            KeyValueMapper<S, V, K> keys,
+            Class<?> keyOrigin,
+            @Nullable String storeName) {
         String name = topic + "-global";
-        PlanNode source = graph.add(name + "-source", new Step.Source(List.of(topic), consumed.keySerde(), consumed.valueSerde(), ANY_TIME));
+        PlanNode source = graph.add(
+                name + "-source",
+                new Step.Source(List.of(topic), consumed.keySerde(), consumed.valueSerde(), ANY_TIME));
         PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
-        var store = new StoreSpec(storeName != null ? storeName : name, InferredSerde.placeholder(), consumed.valueSerde(), null, false, Map.of(), false, keyOrigin.getName());
+        var store = new StoreSpec(
+                storeName != null ? storeName : name,
+                InferredSerde.placeholder(),
+                consumed.valueSerde(),
+                null,
+                false,
+                Map.of(),
+                false,
+                keyOrigin.getName());
         return new GlobalTableStage<>(graph, graph.add(name, new Step.GlobalTable(topic, store), keyed), storeName);
     }
 

@@ -1,9 +1,9 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.Joined;
@@ -247,12 +247,20 @@ class StreamStage<K, V> implements KStream<K, V> {
     }
 
     @Override
-    public <KT, VT, VR> JoinedStream<K, V, VR> join(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+    public <KT, VT, VR> JoinedStream<K, V, VR> join(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named) {
         return StreamTableJoin.addGlobal(this, table, keySelector, joiner, named, false);
     }
 
     @Override
-    public <KT, VT, VR> KStream<K, VR> leftJoin(GlobalKTable<KT, VT> table, KeyValueMapper<? super K, ? super V, ? extends KT> keySelector, ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner, @Nullable Named named) {
+    public <KT, VT, VR> KStream<K, VR> leftJoin(
+            GlobalKTable<KT, VT> table,
+            KeyValueMapper<? super K, ? super V, ? extends KT> keySelector,
+            ValueJoinerWithKey<? super K, ? super V, ? super VT, ? extends VR> joiner,
+            @Nullable Named named) {
         return StreamTableJoin.addGlobal(this, table, keySelector, joiner, named, true);
     }
 

@@ -1,11 +1,11 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.kstream.GlobalKTable;
-import dev.millrace.streams.kstream.KeyValueMapper;
-import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.JoinedStream;
 import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KeyValueMapper;
+import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.PlanNode;
@@ -20,7 +20,11 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
     private final @Nullable Serde<V> inputSerde;
 
     private StreamTableJoin(
-            TopologyGraph graph, PlanNode node, @Nullable Serde<K> keySerde, @Nullable Serde<V> inputSerde, boolean keyChanged) {
+            TopologyGraph graph,
+            PlanNode node,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> inputSerde,
+            boolean keyChanged) {
         super(graph, node, keySerde, null, keyChanged);
         this.inputSerde = inputSerde;
     }

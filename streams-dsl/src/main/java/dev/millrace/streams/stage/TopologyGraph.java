@@ -1,10 +1,10 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.kstream.GlobalKTable;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
@@ -72,7 +72,8 @@ public final class TopologyGraph {
     }
 
     /** Starts a global table from an external topic. */
-    public <K, V> GlobalKTable<K, V> globalTable(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
+    public <K, V> GlobalKTable<K, V> globalTable(
+            String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
         return GlobalTableStage.add(this, topic, consumed, materialized);
     }
 
@@ -200,7 +201,7 @@ public final class TopologyGraph {
     }
 
     private void declare(String topic, Repartition repartition) {
-        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false))
+        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false, false))
                 != null) {
             throw new TopologyException("Two groupings or repartitionings are named '" + repartition.prefix()
                     + "': names must be unique in a topology.");
@@ -219,6 +220,12 @@ public final class TopologyGraph {
         PlanNode source = repartition(parent, repartition);
         keepNullKeys(requireNonNull(repartitioned.get(source)));
         return source;
+    }
+
+    /** Has tasks read a repartition topic, given by its source, before their other inputs. */
+    void readFirst(PlanNode source) {
+        repartitionTopics.computeIfPresent(
+                requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.withReadFirst());
     }
 
     /** Lets records without a key pass all repartition topics upstream of a join that has a result for them. */

@@ -1,8 +1,8 @@
 package dev.millrace.streams.stage;
 
-import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValueMapper;
@@ -53,16 +53,27 @@ public final class TypedSources {
 
     /** Starts a global table by the keys of a topic. */
     public static <K, V> GlobalKTable<K, V> globalTable(
-            TopologyGraph graph, String topic, Class<K> keyClass, Class<V> valueClass, Materialized<K, V> materialized) {
-        Consumed<K, V> read = typed(keyClass, valueClass, Consumed.with(materialized.keySerde(), materialized.valueSerde()));
-        return GlobalTableStage.addTyped(graph, topic, read, topicKeys(topic, valueClass), keyClass, materialized.storeName());
+            TopologyGraph graph,
+            String topic,
+            Class<K> keyClass,
+            Class<V> valueClass,
+            Materialized<K, V> materialized) {
+        Consumed<K, V> read =
+                typed(keyClass, valueClass, Consumed.with(materialized.keySerde(), materialized.valueSerde()));
+        return GlobalTableStage.addTyped(
+                graph, topic, read, topicKeys(topic, valueClass), keyClass, materialized.storeName());
     }
 
     /** Starts a global table by a part of the values of a topic. */
     public static <K, V> GlobalKTable<K, V> globalTable(
-            TopologyGraph graph, String topic, Class<V> valueClass, Function<? super V, ? extends K> keyOfValue, Materialized<K, V> materialized) {
+            TopologyGraph graph,
+            String topic,
+            Class<V> valueClass,
+            Function<? super V, ? extends K> keyOfValue,
+            Materialized<K, V> materialized) {
         Consumed<String, V> read = withoutKeys(valueClass, Consumed.with(null, materialized.valueSerde()));
-        return GlobalTableStage.addTyped(graph, topic, read, valueKeys(topic, keyOfValue), valueClass, materialized.storeName());
+        return GlobalTableStage.addTyped(
+                graph, topic, read, valueKeys(topic, keyOfValue), valueClass, materialized.storeName());
     }
 
     private static <K, V> KeyValueMapper<K, V, K> topicKeys(String topic, Class<V> valueClass) {
@@ -76,7 +87,8 @@ public final class TypedSources {
         };
     }
 
-    private static <K, V> KeyValueMapper<String, V, K> valueKeys(String topic, Function<? super V, ? extends K> keyOfValue) {
+    private static <K, V> KeyValueMapper<String, V, K> valueKeys(
+            String topic, Function<? super V, ? extends K> keyOfValue) {
         return (key, value) -> {
             if (value == null) {
                 throw new IllegalArgumentException(
@@ -88,7 +100,10 @@ public final class TypedSources {
     }
 
     private static <V> Consumed<String, V> withoutKeys(Class<V> valueClass, Consumed<?, V> consumed) {
-        return typed(String.class, valueClass, new Consumed<>(null, consumed.valueSerde(), consumed.timestampExtractor(), consumed.name()));
+        return typed(
+                String.class,
+                valueClass,
+                new Consumed<>(null, consumed.valueSerde(), consumed.timestampExtractor(), consumed.name()));
     }
 
     /** Returns the options with the serdes that read two classes, where they name no other. */
@@ -125,6 +140,7 @@ public final class TypedSources {
         PlanNode source = graph.typedSource(topic, consumed.withName(name + "-source"));
         PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
         PlanNode rows = graph.repartition(keyed, new Repartition(name, kept.keySerde(), kept.valueSerde(), null));
+        graph.readFirst(rows);
         return TableStage.stored(graph, rows, name, kept.storeName() != null ? kept.storeName() : name, kept);
     }
 }

@@ -1,9 +1,10 @@
 package dev.millrace.streams.state;
 
+import dev.millrace.streams.plan.StoreSpec;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import dev.millrace.streams.plan.StoreSpec;
 import java.util.TreeMap;
+
 /**
  * The rows of a global table, and the offsets of its topic that they include. The checkpoints hold both. One thread writes; any thread may read
  * {@link #rows}.

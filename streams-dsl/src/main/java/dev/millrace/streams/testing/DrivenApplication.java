@@ -1,33 +1,36 @@
 package dev.millrace.streams.testing;
 
-import java.util.ArrayList;
-import dev.millrace.streams.process.Counters;
-import dev.millrace.streams.state.GlobalStore;
-import java.util.HashMap;
-import org.apache.kafka.common.header.Headers;
-import dev.millrace.streams.process.InputLag;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import dev.millrace.streams.plan.InternalTopics;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import dev.millrace.streams.plan.PartitionCounts;
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
+
 import dev.millrace.streams.config.Settings;
-import java.util.stream.Stream;
-import dev.millrace.streams.process.StreamTask;
-import dev.millrace.streams.plan.SubTopology;
-import dev.millrace.streams.process.TaskBlueprint;
-import dev.millrace.streams.plan.TaskId;
-import org.apache.kafka.common.TopicPartition;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
+import dev.millrace.streams.plan.InputPlan;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.PartitionCounts;
+import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
+import dev.millrace.streams.process.CatchUp;
+import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.state.GlobalStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
-import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.toMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
 
 /** The tasks of a {@link TopologyDriver}, their uncommitted output, and the wall clock. */
 final class DrivenApplication {
@@ -79,7 +82,8 @@ final class DrivenApplication {
     /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
     void start(TopologyPlan plan) {
         var named = new InternalTopics(settings.applicationId(), plan);
-        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of()).resolve(topic -> !log.of(topic).isEmpty());
+        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of())
+                .resolve(topic -> !log.of(topic).isEmpty());
         InternalTopics topics = named.withNames(roles.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
         inputs = topics.inputPlan();
         TaskBlueprint blueprint = blueprint(topics);
@@ -137,7 +141,12 @@ final class DrivenApplication {
     }
 
     void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
-        log.append(new TopicPartition(topic, log.partitionFor(topic, key, countOf(topic))), key, value, timestampMs, headers);
+        log.append(
+                new TopicPartition(topic, log.partitionFor(topic, key, countOf(topic))),
+                key,
+                value,
+                timestampMs,
+                headers);
         run();
     }
 
@@ -145,7 +154,8 @@ final class DrivenApplication {
         nowMs += timeMs;
         Map<StreamTask, Long> lastRecordMs = lastRecordMs();
         run();
-        if (lastRecordMs.values().stream().anyMatch(lastMs -> nowMs - lastMs >= inputs.time().idleMs())) {
+        if (lastRecordMs.values().stream()
+                .anyMatch(lastMs -> nowMs - lastMs >= inputs.time().idleMs())) {
             closeWindows(nowMs, lastRecordMs);
         }
     }
@@ -168,7 +178,8 @@ final class DrivenApplication {
             tasks.forEach(task -> task.describe(committed, ends));
             var catchUp = new CatchUp(inputs.flow());
             catchUp.onOffsets(asOfMs, committed, ends);
-            tasks().forEach(task -> task.closeWindows(catchUp.byPartition(), requireNonNull(lastRecordMs.get(task)), () -> false));
+            tasks().forEach(task ->
+                    task.closeWindows(catchUp.byPartition(), requireNonNull(lastRecordMs.get(task)), () -> false));
             run();
         }
     }

@@ -30,7 +30,6 @@ final class DrivenTask {
     private final Map<TopicPartition, Integer> positions = new HashMap<>();
 
     private @Nullable StreamTask task;
-    private long lastRecordMs;
 
     DrivenTask(
             TaskId id, List<TopicPartition> inputs, TopicLog log, TaskBlueprint blueprint, RecordCollector collector) {
@@ -62,7 +61,6 @@ final class DrivenTask {
                 blueprint.topics().plan().subTopology(id.subTopology()),
                 blueprint);
         task = built;
-        lastRecordMs = blueprint.wallClock().millis();
         tables.restore(built.graph().changelogs());
         built.graph().start();
     }
@@ -80,20 +78,21 @@ final class DrivenTask {
     }
 
     /** Passes new records to the task and processes them. Returns whether there were any. */
-    boolean step(long nowMs) {
+    boolean step(long nowMs, InputLag lag) {
         positions.replaceAll((partition, position) -> {
             List<ConsumerRecord<byte[], byte[]>> records = log.of(partition);
             task().add(partition, List.copyOf(records.subList(position, records.size())));
             return records.size();
         });
-        boolean processed = task().step(nowMs, Integer.MAX_VALUE, InputLag.NONE) > 0;
-        lastRecordMs = processed ? nowMs : lastRecordMs;
-        return processed;
+        return task().step(nowMs, Integer.MAX_VALUE, lag) > 0;
     }
 
-    /** Returns the time since the task's last record, or since it was built. */
-    long idleMs(long nowMs) {
-        return nowMs - lastRecordMs;
+    /** Adds the committed offsets and the ends of the task's input partitions to the maps. */
+    void describe(Map<TopicPartition, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {
+        committed.forEach((partition, offset) -> {
+            offsets.put(partition, offset == null ? new OffsetAndMetadata(0) : offset);
+            ends.put(partition, (long) log.of(partition).size());
+        });
     }
 
     /** Flushes the task, and marks its processed records as committed. */

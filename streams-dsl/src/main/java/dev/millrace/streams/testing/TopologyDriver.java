@@ -1,25 +1,10 @@
 package dev.millrace.streams.testing;
 
-import java.util.Optional;
-import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.toMap;
-
 import dev.millrace.schemas.client.MemoryRegistry;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
-import dev.millrace.streams.evolution.TopicRole;
-import dev.millrace.streams.evolution.TopicRoles;
-import dev.millrace.streams.evolution.TopologyChange;
-import dev.millrace.streams.operator.Idleness;
-import dev.millrace.streams.plan.Dataflow;
-import dev.millrace.streams.plan.InternalTopics;
-import dev.millrace.streams.plan.PartitionCounts;
-import dev.millrace.streams.plan.SubTopology;
-import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.plan.TopologyPlan;
 import dev.millrace.streams.process.Counters;
-import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.ReadOnlyWindowStore;
@@ -27,12 +12,10 @@ import dev.millrace.streams.state.StoreView;
 import dev.millrace.streams.state.TaskStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
-import org.apache.kafka.common.TopicPartition;
+import java.util.Optional;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -126,7 +109,8 @@ public final class TopologyDriver implements AutoCloseable {
         if (global.isPresent()) {
             return global.get();
         }
-        List<ProcessorStore> ofProcessor = application.tasks()
+        List<ProcessorStore> ofProcessor = application
+                .tasks()
                 .flatMap(task -> task.processorStores().stream())
                 .filter(store -> store.name().equals(name))
                 .toList();
@@ -138,36 +122,36 @@ public final class TopologyDriver implements AutoCloseable {
     }
 
     public Counters counters() {
-return application.counters;
+        return application.counters;
     }
 
     /** Moves the wall clock. Timers fire. If tasks have had no record for the topology's idle time, the driver commits and their windows close. */
     public void advanceWallClockTime(Duration time) {
-application.advance(time.toMillis());
+        application.advance(time.toMillis());
     }
 
     /** Declares that the input has ended: operators send all results that they hold back, and the driver commits. */
     public void endInput() {
-application.endInput();
+        application.endInput();
     }
 
     public long nowMs() {
-return application.nowMs();
+        return application.nowMs();
     }
 
     /** Stops automatic commits: output topics show no new records until {@link #commit}. */
     public void commitWhenTold() {
-application.commitWhenTold();
+        application.commitWhenTold();
     }
 
     /** Commits, and processes the records that the commit makes visible in repartition topics. */
     public void commit() {
-application.commit();
+        application.commit();
     }
 
     /** Drops uncommitted work, rebuilds all tasks from their last checkpoints and their changelogs, and processes their input again. */
     public void crash() {
-application.crash();
+        application.crash();
     }
 
     /**
@@ -175,14 +159,14 @@ application.crash();
      * would keep. Unlike an application, the driver leaves the other stores behind without asking.
      */
     public void restartWith(Topology changed) {
-application.close();
-application.start(changed.plan());
-application.run();
+        application.close();
+        application.start(changed.plan());
+        application.run();
     }
 
     /** Commits, writes checkpoints of all stores and empties their memory, as an application does when its state exceeds the memory. */
     public void checkpoint() {
-application.checkpoint();
+        application.checkpoint();
     }
 
     /**
@@ -190,20 +174,21 @@ application.checkpoint();
      * move: they replay their changelogs, from an earlier checkpoint if they have one.
      */
     public void rebalance() {
-application.rebalance();
+        application.rebalance();
     }
 
     @Override
     public void close() {
-application.close();
+        application.close();
     }
 
     void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
-application.pipe(topic, key, value, headers, timestampMs);
+        application.pipe(topic, key, value, headers, timestampMs);
     }
 
     private List<TaskStore> parts(String name) {
-        List<TaskStore> parts = application.tasks()
+        List<TaskStore> parts = application
+                .tasks()
                 .flatMap(task -> task.stores().stream())
                 .filter(store -> store.spec().name().equals(name))
                 .toList();

@@ -1,7 +1,7 @@
 package dev.millrace.streams.differential;
 
-import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;

@@ -1,28 +1,29 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.kstream.Consumed;
-import org.apache.kafka.common.serialization.Deserializer;
-import dev.millrace.streams.kstream.GlobalKTable;
-import org.apache.kafka.common.header.Headers;
-import dev.millrace.streams.kstream.KeyValue;
-import java.util.List;
-import java.util.Map;
-import dev.millrace.streams.kstream.Materialized;
-import dev.millrace.streams.kstream.Produced;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.serialization.Serde;
-import org.apache.kafka.common.serialization.Serdes;
-import dev.millrace.streams.StreamsBuilder;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.Test;
-import dev.millrace.streams.testing.TestInputTopic;
-import dev.millrace.streams.testing.TestRecord;
-import dev.millrace.streams.Topology;
-import dev.millrace.streams.testing.TopologyDriver;
-import dev.millrace.streams.errors.TopologyException;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.GlobalKTable;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.testing.TestInputTopic;
+import dev.millrace.streams.testing.TestRecord;
+import dev.millrace.streams.testing.TopologyDriver;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Test;
 
 class GlobalTableOperatorTest {
 
@@ -46,7 +47,8 @@ class GlobalTableOperatorTest {
     }
 
     private static Map<String, String> out(TopologyDriver driver, String topic) {
-        return driver.createOutputTopic(topic, TEXT.deserializer(), TEXT.deserializer()).readKeyValuesToMap();
+        return driver.createOutputTopic(topic, TEXT.deserializer(), TEXT.deserializer())
+                .readKeyValuesToMap();
     }
 
     @Test
@@ -58,10 +60,12 @@ class GlobalTableOperatorTest {
             driver.rebalance();
             List.of("a", "b", "c", "d").forEach(id -> in(driver, "orders").pipeInput("order " + id, id));
 
-            assertThat(out(driver, "out")).isEqualTo(Map.of("order a", "old a", "order b", "new b", "order d", "old d"));
+            assertThat(out(driver, "out"))
+                    .isEqualTo(Map.of("order a", "old a", "order b", "new b", "order d", "old d"));
             assertThat(out(driver, "unmatched")).isEqualTo(Map.of("order c", "c"));
             assertThat(driver.<String, String>getKeyValueStore("catalog").all())
-                    .containsExactly(KeyValue.pair("a", "old a"), KeyValue.pair("b", "new b"), KeyValue.pair("d", "old d"));
+                    .containsExactly(
+                            KeyValue.pair("a", "old a"), KeyValue.pair("b", "new b"), KeyValue.pair("d", "old d"));
         }
     }
 
@@ -70,7 +74,8 @@ class GlobalTableOperatorTest {
         Deserializer<String> withUnit = new StringDeserializer() {
             @Override
             public String deserialize(String topic, Headers headers, byte[] data) {
-                return deserialize(topic, data) + new String(headers.lastHeader("unit").value(), UTF_8);
+                return deserialize(topic, data)
+                        + new String(headers.lastHeader("unit").value(), UTF_8);
             }
         };
         try (var driver = new TopologyDriver(orders(Serdes.serdeFrom(TEXT.serializer(), withUnit)))) {
@@ -84,13 +89,19 @@ class GlobalTableOperatorTest {
 
     @Test
     void an_unreadable_record_is_counted_and_leaves_the_row_if_the_policy_continues() {
-        Serde<String> numbers = Serdes.serdeFrom(TEXT.serializer(), (topic, data) -> "" + Integer.parseInt(new String(data, UTF_8)));
-        var config = Map.of("deserialization.exception.handler", "log-and-continue", "errors.dead.letter.queue.topic.name", "letters");
+        Serde<String> numbers =
+                Serdes.serdeFrom(TEXT.serializer(), (topic, data) -> "" + Integer.parseInt(new String(data, UTF_8)));
+        var config = Map.of(
+                "deserialization.exception.handler",
+                "log-and-continue",
+                "errors.dead.letter.queue.topic.name",
+                "letters");
         try (var driver = new TopologyDriver(orders(numbers), config, 1)) {
             in(driver, "products").pipeInput("a", "5");
             in(driver, "products").pipeInput("a", "five");
 
-            assertThat(driver.<String, String>getKeyValueStore("catalog").get("a")).isEqualTo("5");
+            assertThat(driver.<String, String>getKeyValueStore("catalog").get("a"))
+                    .isEqualTo("5");
             assertThat(driver.counters().failed.sum()).isEqualTo(1);
             assertThat(out(driver, "letters")).isEmpty();
         }
@@ -134,6 +145,8 @@ class GlobalTableOperatorTest {
     void the_topic_can_have_no_second_reader() {
         builder.stream("products");
 
-        assertThatThrownBy(() -> orders(TEXT)).isInstanceOf(TopologyException.class).hasMessageContaining("'products' is read twice");
+        assertThatThrownBy(() -> orders(TEXT))
+                .isInstanceOf(TopologyException.class)
+                .hasMessageContaining("'products' is read twice");
     }
 }

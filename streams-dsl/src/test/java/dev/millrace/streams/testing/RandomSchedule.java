@@ -6,6 +6,7 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PartitionCounts;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.TaskBlueprint;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ final class RandomSchedule {
         for (Member member : members) {
             int action = random.nextInt(60);
             if (action < 20) {
-                member.task.step(0);
+                member.task.step(0, InputLag.NONE);
             } else if (action < 26) {
                 member.commit();
             } else if (action == 26) {
@@ -103,7 +104,7 @@ final class RandomSchedule {
         do {
             advance();
             for (Member member : members) {
-                member.task.step(0);
+                member.task.step(0, InputLag.NONE);
                 member.commit();
             }
         } while (members.stream().anyMatch(member -> member.task.hasUnreadInput()));

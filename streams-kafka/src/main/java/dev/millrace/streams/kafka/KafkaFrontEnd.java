@@ -1,7 +1,5 @@
 package dev.millrace.streams.kafka;
 
-import dev.millrace.streams.runtime.Engine;
-import dev.millrace.streams.runtime.GlobalState;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
@@ -13,7 +11,9 @@ import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.runtime.ClientSupplier;
+import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
+import dev.millrace.streams.runtime.GlobalState;
 import dev.millrace.streams.runtime.LocalState;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,8 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.Metric;
@@ -121,7 +119,9 @@ final class KafkaFrontEnd implements FrontEnd {
         Map<String, Object> config = topology.config().getGlobalConsumerConfigs(clientId + "-global");
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         return new KafkaGlobalState(
-                environment(task -> scratch(engine.processId()).resolve("global")), restoring, () -> clients.globalConsumer(config));
+                environment(task -> scratch(engine.processId()).resolve("global")),
+                restoring,
+                () -> clients.globalConsumer(config));
     }
 
     @Override

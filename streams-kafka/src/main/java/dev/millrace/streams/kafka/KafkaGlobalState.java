@@ -24,7 +24,8 @@ final class KafkaGlobalState implements GlobalState {
     private final Supplier<Consumer<byte[], byte[]>> consumers;
     private final Map<String, String> storesByTopic = new HashMap<>();
 
-    KafkaGlobalState(NodeEnvironment environment, StateRestoreListener listener, Supplier<Consumer<byte[], byte[]>> consumers) {
+    KafkaGlobalState(
+            NodeEnvironment environment, StateRestoreListener listener, Supplier<Consumer<byte[], byte[]>> consumers) {
         this.environment = environment;
         this.nodes = environment.topology().builder().buildGlobalStateTopology();
         this.listener = listener;

@@ -11,10 +11,12 @@ public final class JoinOperators {
 
     public static Operator create(JoinStep step, OperatorSetup setup) {
         if (step instanceof JoinStep.WithTable join) {
-            return new StreamTableJoinOperator(setup, setup.table(join.table()).lookup(), (key, value) -> key, join.joiner(), join.left());
+            return new StreamTableJoinOperator(
+                    setup, setup.table(join.table()).lookup(), (key, value) -> key, join.joiner(), join.left());
         }
         if (step instanceof JoinStep.WithGlobalTable join) {
-            return new StreamTableJoinOperator(setup, setup.globalTable(join.table()), join.keySelector(), join.joiner(), join.left());
+            return new StreamTableJoinOperator(
+                    setup, setup.globalTable(join.table()), join.keySelector(), join.joiner(), join.left());
         }
         if (step instanceof JoinStep.WithStream join) {
             return new StreamJoinOperator(setup, join);

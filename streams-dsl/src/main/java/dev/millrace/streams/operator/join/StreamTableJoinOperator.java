@@ -6,7 +6,6 @@ import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableLookup;
-import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.Side;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,12 @@ final class StreamTableJoinOperator extends Operator {
     private final boolean left;
     private final SideOutput unmatched;
 
-    StreamTableJoinOperator(OperatorSetup setup, TableLookup table, KeyValueMapper<Object, Object, Object> keySelector, ValueJoinerWithKey<Object, Object, Object, Object> joiner, boolean left) {
+    StreamTableJoinOperator(
+            OperatorSetup setup,
+            TableLookup table,
+            KeyValueMapper<Object, Object, Object> keySelector,
+            ValueJoinerWithKey<Object, Object, Object, Object> joiner,
+            boolean left) {
         super(setup);
         this.table = table;
         this.keySelector = keySelector;

@@ -1,0 +1,87 @@
+package dev.millrace.streams.process;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.plan.TopicFlow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides for each operator of a task whether its input is idle or has ended, and lets it close its windows then. */
+final class WindowClosing {
+
+    /**
+     * The state of one input partition of the task.
+     *
+     * @param caughtUpMs see {@link CatchUp}
+     * @param hasRecords whether records wait in the task
+     */
+    record Input(String topic, long caughtUpMs, long eventTimeMs, boolean hasRecords) {}
+
+    /** @param topics those that the operator's records come from */
+    private record Stage(
+            NodeSetup node, Set<String> topics, @Nullable HeldResults held) {}
+
+    private final List<Stage> stages = new ArrayList<>();
+    private final List<HeldResults> marks = new ArrayList<>();
+    private final long idleMs;
+
+    WindowClosing(
+            SubTopology sub,
+            Map<PlanNode, NodeSetup> nodes,
+            InternalTopics topics,
+            TopicFlow flow,
+            CommittedNumbers numbers) {
+        this.idleMs = topics.plan().time().idleMs();
+        Map<PlanNode, TopicFlow.Feed> feeds = TopicFlow.feedsOf(sub, topics);
+        nodes.forEach((node, setup) -> {
+            HeldResults held = null;
+            if (node.step().holdsResults()) {
+                held = new HeldResults(node.name(), numbers, flow.isFedBy(node.name()));
+                marks.add(held);
+            }
+            stages.add(new Stage(setup, requireNonNull(feeds.get(node)).topics(), held));
+        });
+    }
+
+    void onRecords() {
+        marks.forEach(HeldResults::onRecords);
+    }
+
+    /** Closes windows, upstream first. Returns false if the time was up before all were closed. */
+    boolean close(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
+        for (Stage stage : stages) {
+            List<Input> own = inputs.stream()
+                    .filter(input -> stage.topics().contains(input.topic()))
+                    .toList();
+            long asOfMs = own.stream().mapToLong(Input::caughtUpMs).min().orElse(CatchUp.UNKNOWN);
+            Idleness idleness = own.stream().anyMatch(Input::hasRecords) ? null : idleness(asOfMs, lastRecordMs);
+            if (idleness != null && !stage.node().onIdle(idleness, timeIsUp)) {
+                return false;
+            }
+            if (stage.held() != null) {
+                // A busy operator has sent what its event time has closed. On old input, that keeps the windows
+                // downstream open.
+                long eventTimeMs =
+                        own.stream().mapToLong(Input::eventTimeMs).max().orElse(CatchUp.UNKNOWN);
+                stage.held()
+                        .onSent(idleness != null ? asOfMs : Math.min(asOfMs, Math.min(eventTimeMs, CatchUp.END - 1)));
+            }
+        }
+        return true;
+    }
+
+    private @Nullable Idleness idleness(long asOfMs, long lastRecordMs) {
+        if (asOfMs == CatchUp.END) {
+            return Idleness.END_OF_INPUT;
+        }
+        return asOfMs - lastRecordMs >= idleMs ? new Idleness(asOfMs, asOfMs - lastRecordMs) : null;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.millrace.streams.runtime;
+
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The latest findings of the {@link InputWatcher}.
+ *
+ * @param caughtUpMs see {@link dev.millrace.streams.process.CatchUp}; empty unless windows close by it
+ * @param tablesLoading whether the tables that go first have yet to catch up with the start of this instance
+ */
+record InputStatus(Map<TopicPartition, Long> caughtUpMs, boolean tablesLoading) {
+
+    static final InputStatus NONE = new InputStatus(Map.of(), false);
+}

@@ -1,0 +1,169 @@
+package dev.millrace.streams.runtime;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.plan.InputPlan;
+import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.process.CatchUp;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the progress of all instances through their committed offsets, and publishes an {@link InputStatus} for the stream threads. It has a
+ * thread of its own, and sends requests only while tables load, while the input ends, or if windows close on idle input. Any thread.
+ */
+public final class InputWatcher implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InputWatcher.class);
+
+    private static final long PAUSE_MS_MIN = 20;
+    private static final long PAUSE_MS_MAX = 5_000;
+
+    /** The pause between two checks is this fraction of the idle timeout, or of the time that a load or an end has taken so far. */
+    private static final int CHECKS_PER_WAIT = 8;
+
+    private final Engine engine;
+    private final InputPlan plan;
+    private final Runnable requestCommits;
+    private final Thread thread;
+
+    // The watcher's thread only.
+    private final CatchUp idle;
+    private @Nullable CatchUp loading;
+    private @Nullable CatchUp ending;
+
+    // Guarded by this.
+    private @Nullable CompletableFuture<Void> endOfInput;
+    private long waitingSinceMs;
+    private boolean closed;
+
+    /**
+     * Starts to watch, if the topology needs it. Call it before the stream threads start.
+     *
+     * @param requestCommits has the threads of this instance commit soon, so that their progress shows
+     */
+    public static InputWatcher open(Engine engine, Runnable requestCommits, Consumer<Throwable> onFailure) {
+        var watcher = new InputWatcher(engine, requestCommits);
+        watcher.thread.setDaemon(true);
+        watcher.thread.setUncaughtExceptionHandler((failed, cause) -> onFailure.accept(cause));
+        if (watcher.plan.loadsTables() || watcher.closesWhenIdle()) {
+            engine.input = new InputStatus(Map.of(), watcher.plan.loadsTables());
+            watcher.thread.start();
+        }
+        return watcher;
+    }
+
+    private InputWatcher(Engine engine, Runnable requestCommits) {
+        this.engine = engine;
+        this.plan = engine.inputPlan;
+        this.requestCommits = requestCommits;
+        this.thread = new Thread(this::run, engine.settings.applicationId() + "-input-watcher");
+        this.idle = new CatchUp(plan.flow());
+        this.loading = plan.loadsTables() ? new CatchUp(plan.tables()) : null;
+        this.waitingSinceMs = engine.clock.nowMs();
+    }
+
+    /** Declares the input ended, unless an earlier declaration is under way. The result completes on the watcher's thread, if ever. */
+    public synchronized CompletableFuture<Void> endInput() {
+        if (endOfInput == null) {
+            endOfInput = new CompletableFuture<>();
+            waitingSinceMs = engine.clock.nowMs();
+            notifyAll();
+            if (!closed && thread.getState() == Thread.State.NEW) {
+                thread.start();
+            }
+        }
+        return endOfInput;
+    }
+
+    private void run() {
+        Admin admin = engine.clients.admin();
+        try {
+            while (true) {
+                requestCommits.run();
+                pause();
+                try {
+                    check(new InputProgress(engine, admin));
+                } catch (RetriableException e) {
+                    LOG.warn(
+                            "Progress is not known: application={} cause={}",
+                            engine.settings.applicationId(),
+                            e.getMessage());
+                }
+            }
+        } catch (InterruptedException closing) {
+            LOG.debug("The watcher ends: application={}", engine.settings.applicationId());
+        } finally {
+            admin.close(Duration.ZERO);
+        }
+    }
+
+    private synchronized void pause() throws InterruptedException {
+        while (loading == null && endOfInput == null && !closesWhenIdle()) {
+            wait();
+        }
+        long waitedMs = loading != null || endOfInput != null ? engine.clock.nowMs() - waitingSinceMs : Long.MAX_VALUE;
+        long pauseMs = Math.min(waitedMs, plan.time().idleMs()) / CHECKS_PER_WAIT;
+        TimeUnit.MILLISECONDS.timedWait(this, Math.max(PAUSE_MS_MIN, Math.min(pauseMs, PAUSE_MS_MAX)));
+        if (endOfInput != null && ending == null) {
+            ending = new CatchUp(plan.flow());
+        }
+    }
+
+    private void check(InputProgress progress) throws InterruptedException {
+        long nowMs = System.currentTimeMillis();
+        Map<TopicPartition, OffsetAndMetadata> committed = progress.committed();
+        Map<TopicPartition, Long> ends = progress.ends(plan.flow().feeds().keySet());
+        if (loading != null) {
+            loading.onOffsets(nowMs, committed, ends);
+            if (loading.overallMs() != CatchUp.UNKNOWN) {
+                LOG.info("Tables are loaded: application={}", engine.settings.applicationId());
+                loading = null;
+            }
+        }
+        if (ending != null) {
+            ending.onOffsets(CatchUp.END, committed, ends);
+            publish(ending.byPartition());
+            if (ending.overallMs() == CatchUp.END && progress.drained()) {
+                ending = null;
+                publish(Map.of());
+                takeEndOfInput().complete(null);
+            }
+        } else if (closesWhenIdle()) {
+            idle.onOffsets(nowMs, committed, ends);
+            publish(idle.byPartition());
+        } else {
+            publish(Map.of());
+        }
+    }
+
+    private void publish(Map<TopicPartition, Long> caughtUpMs) {
+        engine.input = new InputStatus(caughtUpMs, loading != null);
+    }
+
+    private synchronized CompletableFuture<Void> takeEndOfInput() {
+        CompletableFuture<Void> taken = requireNonNull(endOfInput);
+        endOfInput = null;
+        return taken;
+    }
+
+    private boolean closesWhenIdle() {
+        return plan.time().idleMs() != TimePolicy.NEVER;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        thread.interrupt();
+    }
+}
