@@ -31,6 +31,10 @@ public interface KGroupedStream<K, V> {
     KTable<K, V> reduce(Reducer<V> reducer, @Nullable Named named, Materialized<K, V> materialized);
 
     /** Aggregates the records of each key into a result of another type. */
+    default <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator) {
+        return aggregate(initializer, aggregator, Materialized.with(null, null));
+    }
+
     default <A> KTable<K, A> aggregate(
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,

@@ -32,6 +32,11 @@ public interface TimeWindowedKStream<K, V> {
 
     /** Aggregates the records of each key and window into a result of another type. */
     default <A> KTable<Windowed<K>, A> aggregate(
+            Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator) {
+        return aggregate(initializer, aggregator, Materialized.with(null, null));
+    }
+
+    default <A> KTable<Windowed<K>, A> aggregate(
             Initializer<A> initializer,
             Aggregator<? super K, ? super V, A> aggregator,
             Materialized<K, A> materialized) {

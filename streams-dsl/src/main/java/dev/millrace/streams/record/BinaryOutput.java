@@ -52,8 +52,7 @@ public final class BinaryOutput {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
-    /** Returns the number of bytes that {@link #writeLong} writes. */
-    public static int sizeOf(long value) {
+    private static int sizeOf(long value) {
         return (Long.SIZE - Long.numberOfLeadingZeros(value ^ (value >> 63))) / 7 + 1;
     }
 

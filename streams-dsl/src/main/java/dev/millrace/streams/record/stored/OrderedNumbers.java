@@ -16,15 +16,20 @@ final class OrderedNumbers {
     private OrderedNumbers() {}
 
     static void write(long number, BinaryOutput out) {
-        if (number >= SMALL_MIN && number <= SMALL_MAX) {
+        int length = sizeOf(number) - 1;
+        if (length == 0) {
             out.writeByte(ZERO + (int) number);
             return;
         }
-        int length = Long.BYTES - Long.numberOfLeadingZeros(number < 0 ? ~number : number) / Byte.SIZE;
         out.writeByte(ZERO + (number < 0 ? SMALL_MIN - length : SMALL_MAX + length));
         for (int index = length - 1; index >= 0; index--) {
             out.writeByte((int) (number >> (Byte.SIZE * index)));
         }
+    }
+
+    static int sizeOf(long number) {
+        boolean small = number >= SMALL_MIN && number <= SMALL_MAX;
+        return small ? 1 : 1 + Long.BYTES - Long.numberOfLeadingZeros(number < 0 ? ~number : number) / Byte.SIZE;
     }
 
     static long read(BinaryInput in) {

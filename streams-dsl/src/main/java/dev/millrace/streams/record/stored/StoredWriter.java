@@ -49,7 +49,7 @@ final class StoredWriter implements Serializer<Object> {
     }
 
     private byte[] bytesOf(@Nullable Object value, int depth) {
-        var out = new BinaryOutput(value instanceof Long number ? 1 + BinaryOutput.sizeOf(number) : TYPICAL_BYTES);
+        var out = new BinaryOutput(value instanceof Long number ? 1 + OrderedNumbers.sizeOf(number) : TYPICAL_BYTES);
         write(value, out, depth);
         return out.toBytes();
     }

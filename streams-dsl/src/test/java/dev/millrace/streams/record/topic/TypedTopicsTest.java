@@ -7,11 +7,13 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.Serdes;
@@ -181,6 +183,44 @@ class TypedTopicsTest {
             }
             assertThat(driver.createOutputTopic("out", Long.class, String.class).readKeyValuesToMap())
                     .hasSize(CUSTOMERS);
+        }
+    }
+
+    @Test
+    void joins_typed_topics_with_topics_that_have_a_key_serde_by_window_and_by_foreign_key() {
+        var longs = Consumed.with(Serdes.Long(), Serdes.Long());
+        builder.stream("customers", Long.class, Customer.class)
+                .join(
+                        builder.stream("visits", longs),
+                        (customer, visit) -> customer,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)))
+                .to("by-window");
+        var accounts = builder.table("accounts", Long.class, Customer.class);
+        var owners = builder.table("owners", longs);
+        owners.join(accounts, (Long account) -> account, (owner, account) -> account)
+                .toStream()
+                .to("to-typed");
+        accounts.join(owners, Customer::id, (account, owner) -> account)
+                .toStream()
+                .to("from-typed");
+        try (var driver = driver(Map.of())) {
+            for (long id = 0; id < CUSTOMERS; id++) {
+                for (String topic : List.of("customers", "accounts")) {
+                    driver.createInputTopic(topic, Long.class, Customer.class).pipeInput(id, new Customer(id, "DE"));
+                }
+                for (String topic : List.of("visits", "owners")) {
+                    driver.createInputTopic(topic, new LongSerializer(), new LongSerializer())
+                            .pipeInput(id, CUSTOMERS - 1 - id);
+                }
+            }
+            for (String topic : List.of("by-window", "to-typed", "from-typed")) {
+                assertThat(driver.createOutputTopic(topic, Long.class, Customer.class)
+                                .readKeyValuesToMap()
+                                .values())
+                        .as(topic)
+                        .hasSize(CUSTOMERS)
+                        .doesNotContainNull();
+            }
         }
     }
 
