@@ -150,4 +150,21 @@ class BacklogTest {
         commit(RECORDS);
         assertThat(isEmpty()).isTrue();
     }
+
+    @Test
+    void leaves_out_a_topic_that_a_job_read_in_an_earlier_topology() throws Exception {
+        String current = partition.topic() + "_current";
+        admin.createTopics(List.of(new NewTopic(current, 1, (short) 1))).all().get();
+        commit(RECORDS - 1);
+        member.subscribe(List.of(current));
+        while (!member.assignment().contains(new TopicPartition(current, 0))) {
+            member.poll(Duration.ofMillis(100));
+        }
+        try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
+            var backlog = new Backlog(admin, probe);
+            var job = Subscriber.withUnknownTopics("job", Account.Kind.JOB, partition.topic());
+            assertThat(backlog.isEmpty(backlog.of(job, backlog.list(job::reads))))
+                    .isTrue();
+        }
+    }
 }

@@ -47,7 +47,7 @@ final class TopN {
                 size,
                 grouping == null ? null : Erased.mapper(grouping),
                 Erased.comparator(requireNonNull(order, "The comparator of a topN is null.")),
-                store(name + "-rows", table.keySerde(), values, "ranked-rows"),
+                store(name + "-rows", TableKeys.storedSerde(table), values, "ranked-rows"),
                 store(name, Options.or(grouped.keySerde(), InferredSerde.placeholder()), values, "ranks"));
 
         PlanNode sender = graph.add(name + "-send", new RankStep.Send(ranking), table.node());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.testing.ChildProcess;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.millrace.streams.kafka.chaos;
+package dev.millrace.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A process that a test kills, pauses and starts again. */
-final class ChildProcess implements AutoCloseable {
+public final class ChildProcess implements AutoCloseable {
 
     private final ProcessBuilder command;
     private Process process;
     private boolean paused;
 
-    ChildProcess(Path log, List<String> command) throws IOException {
+    public ChildProcess(Path log, List<String> command) throws IOException {
         this.command = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         this.process = this.command.start();
     }
 
-    static List<String> java(Class<?> main, String... arguments) {
+    public static List<String> java(Class<?> main, String... arguments) {
         return Stream.concat(
                         Stream.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java")
@@ -36,13 +36,13 @@ final class ChildProcess implements AutoCloseable {
                 .toList();
     }
 
-    void killAndStart() throws IOException {
+    public void killAndStart() throws IOException {
         requireAlive();
         close();
         process = command.start();
     }
 
-    void setPaused(boolean wanted) throws IOException {
+    public void setPaused(boolean wanted) throws IOException {
         requireAlive();
         if (paused != wanted) {
             paused = wanted;
