@@ -38,11 +38,14 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         TopologyGraph graph = stream.graph;
         Serde<K> keys = Options.or(joined.keySerde(), stream.keySerde);
         Serde<V> values = Options.or(joined.valueSerde(), stream.valueSerde);
-        TableStage<K, ?> table =
-                other.partitionedByKey(stream.keyChanged ? Options.or(joined.keySerde(), other.keySerde()) : keys);
+        boolean windowsApart = !stream.keyChanged && TableKeys.areWindowed(stream.node);
+        TableStage<K, ?> table = other.partitionedByKey(
+                stream.keyChanged ? Options.or(joined.keySerde(), TableKeys.storedSerde(other)) : keys, windowsApart);
         PlanNode input = stream.node;
         Serde<?> tableKeys = TableKeys.partitioningSerde(table.node());
-        if (stream.keyChanged || TableKeys.differ(TableKeys.partitioningSerde(input), tableKeys)) {
+        if (stream.keyChanged
+                || windowsApart != TableKeys.areWindowed(table.node())
+                || TableKeys.differ(TableKeys.partitioningSerde(input), tableKeys)) {
             // The bytes of a key decide its partition, so they have to be the table's.
             Serde<?> partitioning = joined.keySerde() != null ? joined.keySerde() : tableKeys;
             keys = Options.or(joined.keySerde(), Options.or(table.keySerde(), keys));

@@ -48,6 +48,9 @@ final class TableKeys {
         if (node.step() instanceof ForeignKeyStep.Result result) {
             return result.leftTable();
         }
+        if (node.step() instanceof Step.SideStream) {
+            return keysFrom(node.parents().get(0)); // It has the keys of the operator's input.
+        }
         return node.parents().isEmpty() ? null : node.parents().get(0);
     }
 }

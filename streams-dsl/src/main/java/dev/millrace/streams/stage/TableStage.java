@@ -175,10 +175,6 @@ record TableStage<K, V>(
         return stored(graph, source, name, name, Materialized.with(keys, valueSerde));
     }
 
-    TableStage<K, V> partitionedByKey(@Nullable Serde<K> keys) {
-        return partitionedByKey(keys, true);
-    }
-
     private KTable<K, V> filtered(
             Predicate<? super K, ? super V> predicate,
             boolean passWhen,

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ public final class TopologyGraph {
     private final Map<String, RepartitionTopic> repartitionTopics = new LinkedHashMap<>();
     private final Map<String, PlanNode> stores = new LinkedHashMap<>();
     private final List<PlanNode> sources = new ArrayList<>();
+    private final Set<String> tableTopics = new HashSet<>();
     /** The repartition topics by the nodes that read them. */
     private final Map<PlanNode, Repartitioning> repartitioned = new LinkedHashMap<>();
 
@@ -66,6 +68,7 @@ public final class TopologyGraph {
                 Options.or(consumed.valueSerde(), materialized.valueSerde()),
                 consumed.timestampExtractor(),
                 null);
+        tableTopics.add(topic);
         PlanNode source = sourceOf(List.of(topic), sourceName, read);
         return TableStage.stored(
                 this, source, name, storeName, Options.withSerdes(materialized, read.keySerde(), read.valueSerde()));
@@ -92,6 +95,9 @@ public final class TopologyGraph {
             List<String> read = ((Step.Source) source.step()).topics();
             if (read.equals(topics)) {
                 TypedSources.requireSame((Step.Source) source.step(), consumed);
+                if (tableTopics.containsAll(topics)) {
+                    SharedSources.requireCompatible((Step.Source) source.step(), consumed);
+                }
                 return source;
             }
             for (String topic : topics) {

@@ -1,6 +1,7 @@
 package dev.millrace.streams.operator.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Consumed;
@@ -51,6 +52,24 @@ class StreamTableJoinOperatorTest {
             assertThat(values(driver, "unmatched")).containsExactly("eve", "");
             assertThat(driver.counters().droppedUnmatched.sum()).isZero();
         }
+    }
+
+    @Test
+    void a_topic_may_be_read_as_a_table_and_as_a_stream() {
+        builder.stream("customers", Consumed.with(Serdes.String(), Serdes.String()))
+                .to("changes");
+
+        try (var driver = run()) {
+            assertThat(values(driver, "changes")).hasSize(4);
+        }
+    }
+
+    @Test
+    void a_second_reading_with_another_serde_is_refused() {
+        assertThatThrownBy(() -> builder.table("orders", Consumed.with(TEXT, Serdes.Long())))
+                .hasMessageContaining("is read twice");
+        assertThatThrownBy(() -> builder.stream("customers", Consumed.with(TEXT, Serdes.Long())))
+                .hasMessageContaining("is read twice");
     }
 
     private TopologyDriver run(String... orders) {

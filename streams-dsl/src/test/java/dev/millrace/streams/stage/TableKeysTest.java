@@ -1,0 +1,80 @@
+package dev.millrace.streams.stage;
+
+import static dev.millrace.streams.operator.table.TableFixture.TEXT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.kstream.Window;
+import dev.millrace.streams.kstream.Windowed;
+import dev.millrace.streams.operator.table.TableFixture;
+import dev.millrace.streams.serde.WindowedSerde;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The rows of a windowed aggregate are in the partitions of their keys without the window. They must still meet records with whole keys. */
+class TableKeysTest {
+
+    private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f");
+
+    @AutoClose
+    private final TableFixture test = new TableFixture();
+
+    private final KTable<Windowed<String>, Long> counts = test.builder.stream("visits", Consumed.with(TEXT, TEXT))
+            .groupByKey()
+            .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+            .count();
+
+    private static Windowed<String> inFirstWindow(String key, String value) {
+        return new Windowed<>(key, new Window(0, 10));
+    }
+
+    private KStream<Windowed<String>, String> queries() {
+        return test.builder.stream("queries", Consumed.with(TEXT, TEXT)).selectKey(TableKeysTest::inFirstWindow);
+    }
+
+    private KTable<Windowed<String>, String> queryTable() {
+        return queries().toTable(Materialized.with(new WindowedSerde<>(TEXT, 10), TEXT));
+    }
+
+    @Test
+    void a_stream_with_windowed_keys_finds_the_aggregates() {
+        assertAllMatch(queries().join(counts, (query, count) -> count).toTable(), "visits", "queries");
+    }
+
+    @Test
+    void the_stream_of_the_aggregates_finds_the_rows_of_a_table_with_windowed_keys() {
+        assertAllMatch(
+                counts.toStream().join(queryTable(), (count, query) -> count).toTable(), "queries", "visits");
+    }
+
+    @Test
+    void a_table_with_windowed_keys_meets_the_aggregates_on_its_right() {
+        assertAllMatch(queryTable().join(counts, (query, count) -> count), "visits", "queries");
+    }
+
+    @Test
+    void a_table_with_windowed_keys_meets_the_aggregates_on_its_left() {
+        assertAllMatch(counts.join(queryTable(), (count, query) -> count), "visits", "queries");
+    }
+
+    @Test
+    void a_windowed_foreign_key_finds_its_aggregate() {
+        assertAllMatch(
+                test.table("queries").join(counts, TableKeysTest::inFirstWindow, (query, count) -> count),
+                "visits",
+                "queries");
+    }
+
+    private void assertAllMatch(KTable<?, Long> joined, String firstTopic, String secondTopic) {
+        test.start(joined, 4);
+        KEYS.forEach(key -> test.put(firstTopic, key, ""));
+        KEYS.forEach(key -> test.put(secondTopic, key, ""));
+        assertThat(test.changes()).hasSameSizeAs(KEYS).allMatch(change -> change.endsWith("=1"));
+    }
+}
