@@ -3,6 +3,7 @@ package dev.millrace.streams.kstream;
 import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
 import dev.millrace.streams.processor.ProcessorSupplier;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,28 @@ public interface KStream<K, V> {
     }
 
     <VR> KStream<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named);
+
+    /**
+     * Replaces each value by the result of a call to a service. The mapper starts the call and must not block. Calls overlap, also those of one key;
+     * results keep the order, timestamps and headers of their records. An offset is committed only after its result has gone downstream.
+     */
+    default <VR> KStream<K, VR> mapAsync(ValueMapper<? super V, ? extends CompletionStage<? extends VR>> mapper) {
+        return mapAsync(mapper, AsyncOptions.DEFAULT);
+    }
+
+    default <VR> KStream<K, VR> mapAsync(
+            ValueMapper<? super V, ? extends CompletionStage<? extends VR>> mapper, AsyncOptions options) {
+        return mapAsync((key, value) -> mapper.apply(value), options);
+    }
+
+    default <VR> KStream<K, VR> mapAsync(
+            ValueMapperWithKey<? super K, ? super V, ? extends CompletionStage<? extends VR>> mapper) {
+        return mapAsync(mapper, AsyncOptions.DEFAULT);
+    }
+
+    <VR> KStream<K, VR> mapAsync(
+            ValueMapperWithKey<? super K, ? super V, ? extends CompletionStage<? extends VR>> mapper,
+            AsyncOptions options);
 
     /** Replaces each record by any number of records. The mapper must not return null. */
     default <KR, VR> KStream<KR, VR> flatMap(

@@ -55,7 +55,7 @@ public abstract class Operator {
     /**
      * Sends the results and changes that a commit must include. Operators upstream have done so by then.
      *
-     * @return false if the time was up before all were sent
+     * @return false if the time was up before all were sent, or if a {@link Caller} has open calls
      */
     public boolean flush(BooleanSupplier timeIsUp) {
         return true;

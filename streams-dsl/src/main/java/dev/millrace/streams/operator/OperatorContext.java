@@ -15,7 +15,7 @@ public interface OperatorContext {
     void droppedInvalid();
 
     /** Applies the failure policy: throws, or counts the record and returns. */
-    void processingFailed(String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause);
+    void processingFailed(String operator, @Nullable Object key, @Nullable Object value, Exception cause);
 
     long wallClockMs();
 

@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.kstream.AsyncOptions;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.KeyValueMapper;
@@ -7,6 +8,7 @@ import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.processor.ProcessorSupplier;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,9 @@ public sealed interface StreamStep extends Step {
     record SelectKey(KeyValueMapper<Object, Object, Object> mapper) implements StreamStep {}
 
     record MapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements StreamStep {}
+
+    record MapAsync(ValueMapperWithKey<Object, Object, CompletionStage<?>> mapper, AsyncOptions options)
+            implements StreamStep {}
 
     record FlatMap(KeyValueMapper<Object, Object, Iterable<KeyValue<?, ?>>> mapper) implements StreamStep {}
 

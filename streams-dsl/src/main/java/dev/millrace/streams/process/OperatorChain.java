@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
@@ -35,6 +36,8 @@ final class OperatorChain implements TaskGraph {
     /** Sources by the topic's name on the broker. */
     private final Map<String, SourceOperator> sources = new HashMap<>();
 
+    private final Caller[] callers;
+
     private long lastRecordMs;
 
     OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
@@ -50,6 +53,7 @@ final class OperatorChain implements TaskGraph {
                 source.topics().forEach(topic -> sources.put(topics.physical(topic), (SourceOperator) operator));
             }
         }
+        this.callers = operators.stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
         this.inputs = topics.inputPlan();
         this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers);
     }
@@ -106,6 +110,9 @@ final class OperatorChain implements TaskGraph {
 
     @Override
     public void beforeStep() {
+        for (Caller caller : callers) {
+            caller.forwardResults();
+        }
         if (context.time != null) {
             context.time.onWallClock().runDue(context.wallClockMs());
         }
@@ -120,6 +127,25 @@ final class OperatorChain implements TaskGraph {
         context.betweenRecords();
         operators.forEach(Operator::afterStep);
         context.drops.maybeReport(context.taskId, nowMs);
+    }
+
+    @Override
+    public boolean isFull() {
+        for (Caller caller : callers) {
+            if (caller.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public long callWaitMs() {
+        long waitMs = Caller.NO_CALLS;
+        for (Caller caller : callers) {
+            waitMs = Math.min(waitMs, caller.waitMs());
+        }
+        return waitMs;
     }
 
     @Override

@@ -120,12 +120,12 @@ public final class StreamTask {
      * Processes up to {@code recordsMax} records.
      *
      * @param timeIsUp called after each record, so it must be cheap
-     * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records
+     * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records or open calls
      */
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
         graph.beforeStep();
         int processed = 0;
-        while (processed < recordsMax) {
+        while (processed < recordsMax && !graph.isFull()) {
             InputQueue queue = merge.next(lag, nowMs);
             if (queue == null) {
                 break;

@@ -166,8 +166,7 @@ final class TaskContext implements OperatorContext {
     }
 
     @Override
-    public void processingFailed(
-            String operator, @Nullable Object key, @Nullable Object value, RuntimeException cause) {
+    public void processingFailed(String operator, @Nullable Object key, @Nullable Object value, Exception cause) {
         String what = "Operator '" + operator + "' failed";
         respond(policy.processing(), what, remedy(key, value, cause, "processing.exception.handler"), cause);
     }
@@ -197,7 +196,7 @@ final class TaskContext implements OperatorContext {
     }
 
     /** Returns the remedy for a wrong type. It mostly comes from the default serde. */
-    private static String remedy(@Nullable Object key, @Nullable Object value, RuntimeException cause, String setting) {
+    private static String remedy(@Nullable Object key, @Nullable Object value, Exception cause, String setting) {
         if (cause instanceof ClassCastException) {
             return "It was given " + SerdeUse.typeOf(key) + " as key and " + SerdeUse.typeOf(value)
                     + " as value. If it expects other types, set the serdes where its records are read (Consumed, "
@@ -210,7 +209,7 @@ final class TaskContext implements OperatorContext {
         return "If only some records are bad, drop them: " + setting + "=log-and-continue.";
     }
 
-    private void respond(FailureResponse response, String what, String remedy, RuntimeException cause) {
+    private void respond(FailureResponse response, String what, String remedy, Exception cause) {
         String message = failure(what, record, cause);
         if (response == FailureResponse.FAIL) {
             throw new RecordFailedException(message + ". " + remedy, cause);

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.state.RestorableStore;
 import java.util.Map;
@@ -47,7 +48,17 @@ public interface TaskGraph extends AutoCloseable {
 
     default void afterStep(long nowMs) {}
 
-    /** Sends the updates of all stores. Returns false if the time was up before all were sent. */
+    /** Returns whether the next record has to wait for open calls. Called before each record. */
+    default boolean isFull() {
+        return false;
+    }
+
+    /** Returns how long the thread may wait before the next step or flush looks for the results of calls, or {@link Caller#NO_CALLS}. */
+    default long callWaitMs() {
+        return Caller.NO_CALLS;
+    }
+
+    /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */
     boolean flush(BooleanSupplier timeIsUp);
 
     /** Returns whether an operator has asked for a commit since the last flush. */

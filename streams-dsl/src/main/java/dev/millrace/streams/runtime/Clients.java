@@ -54,6 +54,7 @@ public final class Clients {
     private final TopicLayout topics;
     private final ClientSupplier supplier;
     private final String processId;
+    private final long commitWaitMsMax;
 
     Clients(Settings settings, FrontEnd frontEnd, String processId) {
         this.settings = settings;
@@ -62,6 +63,7 @@ public final class Clients {
         this.topics = frontEnd.topics();
         this.supplier = frontEnd.clients();
         this.processId = processId;
+        this.commitWaitMsMax = frontEnd.commitWaitMsMax();
     }
 
     /**
@@ -180,7 +182,8 @@ public final class Clients {
         if (settings.exactlyOnce()) {
             config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
             config.put(ProducerConfig.ACKS_CONFIG, "all");
-            long timeoutMs = Math.max(TRANSACTION_TIMEOUT_MS, settings.commitIntervalMs() + TRANSACTION_TIMEOUT_MS);
+            long timeoutMs = Math.max(
+                    TRANSACTION_TIMEOUT_MS, settings.commitIntervalMs() + commitWaitMsMax + TRANSACTION_TIMEOUT_MS);
             config.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, (int) Math.min(Integer.MAX_VALUE, timeoutMs));
             config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, instanceId() + "-" + thread);
         } else {

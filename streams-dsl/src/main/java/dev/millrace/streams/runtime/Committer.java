@@ -10,6 +10,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
@@ -109,16 +110,37 @@ final class Committer {
     /** Flushes the stores. Operators downstream may be slow, so this can take several steps. */
     private boolean flush(long timeMs) {
         long deadlineMs = clock.nowMs() + timeMs;
+        boolean done = true;
         for (StreamTask task : tasks.runningTasks()) {
             if (!task.flush(() -> clock.roughlyNowMs() >= deadlineMs)) {
+                if (clock.roughlyNowMs() >= deadlineMs) {
+                    return false;
+                }
+                done = false; // The task waits for calls. Meanwhile the others start theirs.
+            }
+        }
+        return done;
+    }
+
+    /** Flushes in one go, and waits for open calls. Returns false if that would cost the thread its place in the group. */
+    private boolean flushCompletely() {
+        long deadlineMs = clock.nowMs() + flushMsMax;
+        while (!flush(deadlineMs - clock.nowMs())) {
+            long leftMs = deadlineMs - clock.nowMs();
+            if (leftMs <= 0 || !tasks.hasOpenCalls()) {
                 return false;
+            }
+            try {
+                Thread.sleep(Math.min(leftMs, tasks.callWaitMs()));
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
             }
         }
         return true;
     }
 
     private void commit(ProducerSession open) {
-        if (!flush(flushMsMax)) {
+        if (!flushCompletely()) {
             throw new DeliveryException(
                     "Results that had gathered could not all be processed in time",
                     new IllegalStateException("More than " + flushMsMax + " ms were needed"));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
@@ -31,6 +32,19 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
     @Override
     public FrontEnd withNames(Map<String, String> renamed) {
         return new DslFrontEnd(settings, topics.withNames(renamed), globalStores);
+    }
+
+    /** Returns the sum of the timeouts in a task, since the result of one call may start the next. */
+    @Override
+    public long commitWaitMsMax() {
+        return topics.plan().subTopologies().stream()
+                .mapToLong(sub -> sub.nodes().stream()
+                        .mapToLong(node -> node.step() instanceof StreamStep.MapAsync map
+                                ? map.options().timeout().toMillis()
+                                : 0)
+                        .sum())
+                .max()
+                .orElse(0);
     }
 
     @Override

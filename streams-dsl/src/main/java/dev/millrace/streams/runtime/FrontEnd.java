@@ -39,6 +39,11 @@ public interface FrontEnd extends AutoCloseable {
     @Override
     default void close() {}
 
+    /** Returns how long a commit may have to wait for calls to services. */
+    default long commitWaitMsMax() {
+        return 0;
+    }
+
     /** Returns whether a store keeps files in {@code state.dir}. */
     boolean hasPersistentStores();
 

@@ -237,8 +237,7 @@ public final class StreamThread implements Runnable {
             if (!membership.expectsNewGeneration()) {
                 restore();
                 process();
-                committer.maybeCommit(open, workMsMax());
-                workLeft |= committer.isFlushing();
+                maybeCommit(open);
             }
             publish();
             if (status.allRunning()) {
@@ -283,13 +282,14 @@ public final class StreamThread implements Runnable {
     }
 
     private void poll() {
-        long waitMs = workLeft || !changelogs.idle() ? 0 : Math.min(engine.settings.pollMs(), committer.untilDueMs());
+        long dueMs = Math.min(tasks.callWaitMs(), committer.isFlushing() ? Long.MAX_VALUE : committer.untilDueMs());
+        long waitMs = workLeft || !changelogs.idle() ? 0 : Math.min(engine.settings.pollMs(), dueMs);
         if (membership.expectsNewGeneration()) {
             waitMs = WORK_MS_MIN;
         }
         tasks.resumeDrained();
         ConsumerRecords<byte[], byte[]> polled = ConsumerRecords.empty();
-        waitsForRecords = !workLeft && changelogs.idle();
+        waitsForRecords = !workLeft && changelogs.idle() && !tasks.hasOpenCalls();
         try {
             polled = consumer.poll(Duration.ofMillis(waitMs));
         } catch (InvalidOffsetException e) {
@@ -343,6 +343,16 @@ public final class StreamThread implements Runnable {
             }
         }
         appliedInput = input;
+    }
+
+    private void maybeCommit(ProducerSession open) {
+        boolean hadCalls = tasks.hasOpenCalls();
+        committer.maybeCommit(open, workMsMax());
+        if (tasks.hasOpenCalls()) {
+            workLeft &= !committer.isFlushing(); // The commit waits for the calls, and the next poll does the waiting.
+        } else {
+            workLeft |= hadCalls || committer.isFlushing(); // Records may have waited for the calls.
+        }
     }
 
     private long workMsMax() {

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
@@ -69,6 +70,19 @@ final class TaskSlots {
 
     List<StreamTask> runningTasks() {
         return runningTasks;
+    }
+
+    /** Returns how long the thread may wait before it looks for the results of calls, or {@link Caller#NO_CALLS}. */
+    long callWaitMs() {
+        long waitMs = Caller.NO_CALLS;
+        for (StreamTask task : runningTasks) {
+            waitMs = Math.min(waitMs, task.graph().callWaitMs());
+        }
+        return waitMs;
+    }
+
+    boolean hasOpenCalls() {
+        return callWaitMs() != Caller.NO_CALLS;
     }
 
     List<AssignedTask> assignedTasks() {

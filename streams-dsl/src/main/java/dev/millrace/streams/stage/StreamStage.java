@@ -1,6 +1,7 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kstream.AsyncOptions;
 import dev.millrace.streams.kstream.BranchedKStream;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.GlobalKTable;
@@ -30,6 +31,7 @@ import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.processor.FixedKeyProcessorSupplier;
 import dev.millrace.streams.processor.ProcessorSupplier;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +90,15 @@ class StreamStage<K, V> implements KStream<K, V> {
     public <VR> KStream<K, VR> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
         PlanNode added = add("KSTREAM-MAPVALUES-", named, new StreamStep.MapValues(Erased.valueMapper(mapper)));
+        return new StreamStage<>(graph, added, keySerde, null, keyChanged);
+    }
+
+    @Override
+    public <VR> KStream<K, VR> mapAsync(
+            ValueMapperWithKey<? super K, ? super V, ? extends CompletionStage<? extends VR>> mapper,
+            AsyncOptions options) {
+        String name = options.name() != null ? options.name() : graph.nextName("KSTREAM-MAPASYNC-");
+        PlanNode added = graph.add(name, new StreamStep.MapAsync(Erased.valueMapper(mapper), options), node);
         return new StreamStage<>(graph, added, keySerde, null, keyChanged);
     }
 

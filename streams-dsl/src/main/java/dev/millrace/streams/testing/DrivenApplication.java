@@ -7,6 +7,7 @@ import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
+import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PartitionCounts;
@@ -162,7 +163,7 @@ final class DrivenApplication {
 
     void endInput() {
         closeWindows(CatchUp.END, lastRecordMs());
-        commit();
+        commitFor("endInput");
     }
 
     private Map<StreamTask, Long> lastRecordMs() {
@@ -173,6 +174,9 @@ final class DrivenApplication {
     private void closeWindows(long asOfMs, Map<StreamTask, Long> lastRecordMs) {
         for (int round = 0; round <= inputs.flow().holdersInSeries(); round++) {
             commit();
+            if (hasOpenCalls()) {
+                return;
+            }
             var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
             var ends = new HashMap<TopicPartition, Long>();
             tasks.forEach(task -> task.describe(committed, ends));
@@ -195,6 +199,19 @@ final class DrivenApplication {
         settle(InputLag.NONE);
     }
 
+    /** Commits for a method of the driver that can't do without it. */
+    private void commitFor(String method) {
+        commit();
+        if (hasOpenCalls()) {
+            throw new IllegalStateException(
+                    "Calls of mapAsync are open: complete their futures, then call " + method + "() again.");
+        }
+    }
+
+    private boolean hasOpenCalls() {
+        return tasks().anyMatch(task -> task.graph().callWaitMs() != Caller.NO_CALLS);
+    }
+
     private void settle(InputLag lag) {
         do {
             commitOnce();
@@ -209,12 +226,12 @@ final class DrivenApplication {
     }
 
     void checkpoint() {
-        commit();
+        commitFor("checkpoint");
         tasks.forEach(task -> task.tables.checkpoint(nowMs, true));
     }
 
     void rebalance() {
-        commit();
+        commitFor("rebalance");
         for (DrivenTask task : tasks) {
             task.tables.checkpoint(nowMs, (task.id.partition() + rebalances) % 2 == 0);
         }
@@ -257,6 +274,13 @@ final class DrivenApplication {
     }
 
     private void commitOnce() {
+        boolean flushed = true;
+        for (DrivenTask task : tasks) {
+            flushed &= task.task().flush(() -> false);
+        }
+        if (!flushed) {
+            return;
+        }
         tasks.forEach(DrivenTask::commit);
         for (Output output : List.copyOf(uncommitted)) {
             log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);

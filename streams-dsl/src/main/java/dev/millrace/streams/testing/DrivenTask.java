@@ -95,10 +95,9 @@ final class DrivenTask {
         });
     }
 
-    /** Flushes the task, and marks its processed records as committed. */
+    /** Marks the processed records of the flushed task as committed. */
     void commit() {
         StreamTask running = task();
-        running.flush();
         positions.forEach((partition, position) -> {
             long waiting = running.firstWaitingOffset(partition);
             String metadata = running.graph().offsetMetadata(running.partitionTimeMs(partition));

@@ -144,7 +144,10 @@ public final class TopologyDriver implements AutoCloseable {
         application.commitWhenTold();
     }
 
-    /** Commits, and processes the records that the commit makes visible in repartition topics. */
+    /**
+     * Commits, and processes the records that the commit makes visible in repartition topics. While a call of {@code mapAsync} is open, nothing is
+     * committed: complete its future, then call this method.
+     */
     public void commit() {
         application.commit();
     }

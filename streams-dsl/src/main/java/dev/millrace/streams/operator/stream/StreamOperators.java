@@ -20,6 +20,8 @@ public final class StreamOperators {
             return new SelectKeyOperator(setup, select.mapper());
         } else if (step instanceof StreamStep.MapValues map) {
             return new MapValuesOperator(setup, map.mapper());
+        } else if (step instanceof StreamStep.MapAsync map) {
+            return new MapAsyncOperator(setup, map);
         } else if (step instanceof StreamStep.FlatMap map) {
             return new FlatMapOperator(setup, map.mapper());
         } else if (step instanceof StreamStep.FlatMapValues map) {
