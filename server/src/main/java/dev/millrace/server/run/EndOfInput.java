@@ -25,6 +25,7 @@ final class EndOfInput {
     private final List<Subscriber> subscribers;
     private final Backlog backlog;
     private final BiPredicate<String, Map<TopicPartition, Long>> flushAt;
+    private final Stages stages;
     private Backlog.@Nullable Listing listing;
     private long listedAtMs;
     private @Nullable Map<Subscriber, Backlog.Snapshot> lastJobs;
@@ -41,16 +42,33 @@ final class EndOfInput {
     private record Look(Map<Subscriber, Backlog.Snapshot> groups, List<WorkerProgress.Counts> counts) {}
 
     /** @param flushAt has a sink of this process flush at these ends, and returns whether it has */
-    EndOfInput(List<Subscriber> subscribers, Backlog backlog, BiPredicate<String, Map<TopicPartition, Long>> flushAt) {
+    EndOfInput(
+            List<Subscriber> subscribers,
+            Backlog backlog,
+            BiPredicate<String, Map<TopicPartition, Long>> flushAt,
+            Stages stages) {
         this.subscribers = subscribers;
         this.backlog = backlog;
         this.flushAt = flushAt;
+        this.stages = stages;
     }
 
-    /** Returns the end if all input is processed; empty also while the cluster does not answer. */
-    Optional<End> reached(Progress progress, long nowMs) throws InterruptedException {
+    /**
+     * Returns the end if all input is processed; empty also while the cluster does not answer. Before that, it begins each further stage.
+     *
+     * @param quiet whether the sources have had no records for so long that they count as ended
+     */
+    Optional<End> reached(Progress progress, boolean quiet, long nowMs) throws InterruptedException {
         try {
-            return look(progress, nowMs);
+            if (stages.isComplete()) {
+                return look(progress, nowMs).filter(end -> quiet);
+            }
+            Backlog.Listing topics = list();
+            if (jobsStandStill(topics, new HashMap<>()) && quiet) {
+                stages.advance(topics.names());
+                notYet();
+            }
+            return Optional.empty();
         } catch (RetriableException e) {
             notYet();
             return Optional.empty();
@@ -61,7 +79,7 @@ final class EndOfInput {
         Look before = lastLook;
         lastLook = null;
         if (listing == null || before != null || nowMs - listedAtMs >= LISTING_AGE_MS_MAX) {
-            listing = backlog.list(topic -> subscribers.stream().anyMatch(part -> part.reads(topic)));
+            listing = list();
             listedAtMs = nowMs;
         }
         Backlog.Listing topics = listing;
@@ -83,12 +101,16 @@ final class EndOfInput {
         return Optional.of(new End(topics.names(), counted));
     }
 
+    private Backlog.Listing list() throws InterruptedException {
+        return backlog.list(topic -> subscribers.stream().anyMatch(part -> part.reads(topic)));
+    }
+
     private boolean jobsStandStill(Backlog.Listing topics, Map<Subscriber, Backlog.Snapshot> groups)
             throws InterruptedException {
         Map<Subscriber, Backlog.Snapshot> before = lastJobs;
         lastJobs = null;
         for (Subscriber job : subscribers) {
-            if (job.isJob() && !job.isBlocked(topics.names())) {
+            if (job.isJob() && !job.isBlocked(topics.names()) && !stages.jobWaits(job.name())) {
                 Backlog.Snapshot snapshot = backlog.of(job, topics);
                 if (!isThrough(job, snapshot)) {
                     return false;

@@ -81,13 +81,16 @@ final class JobHost {
         }
     }
 
-    /** Starts a job. {@code registryUrl} is the schema registry of a job that names none. */
-    RunningJob start(String name, Pipeline.Job job, BrokerAccess brokers, @Nullable String registryUrl, Path data) {
+    /** Creates a job without starting it. {@code registryUrl} is the schema registry of a job that names none. */
+    RunningJob prepare(String name, Pipeline.Job job, BrokerAccess brokers, @Nullable String registryUrl, Path data) {
         JobClients.requireNoForeignLogin(name, brokers, job.config());
-        return withJobClasses(() -> {
-            RunningJob created = create(name, job, brokers, registryUrl, data);
-            created.start();
-            return created;
+        return withJobClasses(() -> create(name, job, brokers, registryUrl, data));
+    }
+
+    void start(RunningJob job) {
+        withJobClasses(() -> {
+            job.start();
+            return job;
         });
     }
 
@@ -118,12 +121,18 @@ final class JobHost {
                     config.putIfAbsent(StreamsConfig.FORMAT_CONFIG, format.text());
                 }
                 var application = new StreamsApplication(topology, config);
-                var topics = new JobTopics(topology.sourceTopics(), List.of(), topology.sinkTopics());
-                return new RunningJob(new Application(name, application, application::close), topics);
+                var topics = new JobTopics(
+                        topology.sourceTopics(),
+                        List.of(),
+                        topology.sinkTopics(),
+                        topology.tableTopics(),
+                        topology.globalTopics());
+                return new RunningJob(
+                        new Application(name, application, application::close), topics, topology.holdsResults());
             }
             if (KafkaJob.class.isAssignableFrom(type)) {
                 var made = new ObservedKafkaJob((KafkaJob) type.getConstructor().newInstance(), brokers);
-                return new RunningJob(KafkaJobs.create(made, context, config), made.topics());
+                return new RunningJob(KafkaJobs.create(made, context, config), made.topics(), false);
             }
             throw new UserError("job " + name + ": " + job.className() + " does not implement " + Job.class.getName()
                     + " or " + KafkaJob.class.getName());

@@ -4,5 +4,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The topics that a job's topology names, without those that the job creates for itself. */
-record JobTopics(Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs) {}
+/**
+ * The topics that a job's topology names, without those that the job creates for itself.
+ *
+ * @param tables the inputs of tables that its streams look up
+ * @param global the inputs of global tables, which its group does not read
+ */
+record JobTopics(
+        Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs, Set<String> tables, Set<String> global) {
+
+    /** Describes a job without tables. */
+    JobTopics(Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs) {
+        this(inputs, inputPatterns, outputs, Set.of(), Set.of());
+    }
+}

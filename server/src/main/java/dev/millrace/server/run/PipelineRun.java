@@ -1,5 +1,7 @@
 package dev.millrace.server.run;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.pipeline.Pipeline;
 import dev.millrace.connect.pipeline.PipelineFile;
 import dev.millrace.connect.plugin.Plugins;
@@ -15,10 +17,12 @@ import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.Logs;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -233,34 +237,57 @@ public final class PipelineRun implements AutoCloseable {
         BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())
                 ? cluster
                 : BrokerAccess.of(server.bootstrapServers());
-        List<RunningJob> jobs = new ArrayList<>();
+        Map<String, RunningJob> jobs = new LinkedHashMap<>();
         try (Admin admin = admin(brokers);
                 Consumer<byte[], byte[]> reader = reader(brokers)) {
             new Topics(admin).ensure(part.whole().topics());
             deployed = true;
             for (var job : part.jobs().entrySet()) {
-                jobs.add(jobHost.start(
+                jobs.put(
                         job.getKey(),
-                        job.getValue(),
-                        brokers,
-                        server.schemaRegistryUrl().orElse(null),
-                        data));
+                        jobHost.prepare(
+                                job.getKey(),
+                                job.getValue(),
+                                brokers,
+                                server.schemaRegistryUrl().orElse(null),
+                                data));
             }
-            Supplier<WorkerProgress> worker = start(part, server);
+            var stages = new Stages(
+                    part,
+                    jobs,
+                    untilDone,
+                    source -> server.connectWorker()
+                            .put(source, requireNonNull(part.connectors().get(source))),
+                    jobHost::start);
+            Set<String> laterSources = stages.waitingSources();
+            jobs.forEach((name, job) -> {
+                if (stages.jobWaits(name)) {
+                    console.line("job " + name + " starts when the sources of the tables have ended");
+                } else {
+                    jobHost.start(job);
+                }
+            });
+            Supplier<WorkerProgress> worker = start(part, server, laterSources);
             Supplier<Progress> progress = () -> new Progress(
                     part.whole(),
                     worker.get(),
-                    jobs.stream().map(RunningJob::progress).toList());
+                    jobs.values().stream().map(RunningJob::progress).toList());
+            List<Subscriber> subscribers = subscribers(progress.get(), jobHost);
+            var backlog = new Backlog(admin, reader);
             var watch = new RunWatch(
-                    subscribers(progress.get(), jobHost),
-                    new Backlog(admin, reader),
-                    (sink, ends) -> server.connectWorker().flushAt(sink, ends),
-                    () -> jobs.forEach(RunningJob::requestCommit),
+                    subscribers,
+                    backlog,
+                    new EndOfInput(
+                            subscribers,
+                            backlog,
+                            (sink, ends) -> server.connectWorker().flushAt(sink, ends),
+                            stages),
+                    () -> jobs.values().forEach(RunningJob::requestCommit),
                     console,
                     LiveView.of(part, sink -> server.connectWorker().classLoader(sink)),
                     startedMs);
-            Optional<List<Finding>> findings = follow(part, server, progress, watch, untilDone);
-            jobs.forEach(RunningJob::close);
+            Optional<List<Finding>> findings = follow(part, server, progress, watch, stages, untilDone);
+            jobs.values().forEach(RunningJob::close);
             Outcome outcome = findings.isEmpty()
                     ? Outcome.stopped(progress.get())
                     : new Outcome(
@@ -268,6 +295,7 @@ public final class PipelineRun implements AutoCloseable {
                             progress.get(),
                             findings.get(),
                             new DeadLetters(reader).count(part.whole().errors().deadLetterTopics()));
+            removeSources(server, laterSources);
             return outcome.report(
                     (System.currentTimeMillis() - startedMs) / 1000.0,
                     data.toAbsolutePath().normalize().toString(),
@@ -281,19 +309,33 @@ public final class PipelineRun implements AutoCloseable {
             }
             throw e;
         } finally {
-            jobs.forEach(storageLost ? RunningJob::abandon : RunningJob::close);
+            jobs.values().forEach(storageLost ? RunningJob::abandon : RunningJob::close);
         }
     }
 
-    /** Starts the connectors. Without any, no worker is needed. */
-    private Supplier<WorkerProgress> start(PipelinePart part, MillraceServer server) {
+    /** Starts the connectors of the first stage. Without any, no worker is needed. */
+    private Supplier<WorkerProgress> start(PipelinePart part, MillraceServer server, Set<String> laterSources) {
         if (part.connectors().isEmpty()) {
             return () -> new WorkerProgress(List.of(), List.of(), List.of());
         }
         ConnectWorker worker = server.connectWorker();
         removeFormerConnectors(part, worker);
-        part.connectors().forEach(worker::put);
+        removeSources(server, laterSources);
+        part.connectors().forEach((name, config) -> {
+            if (!laterSources.contains(name)) {
+                worker.put(name, config);
+            }
+        });
         return worker::progress;
+    }
+
+    /** Removes the sources of a later stage, which a new worker would start at once. Their offsets stay. */
+    private static void removeSources(MillraceServer server, Set<String> sources) {
+        for (String source : sources) {
+            if (server.connectWorker().connectors().contains(source)) {
+                server.connectWorker().delete(source);
+            }
+        }
     }
 
     /** A config topic that the user has named may hold the connectors of others. */
@@ -322,7 +364,12 @@ public final class PipelineRun implements AutoCloseable {
 
     /** Watches the run. Returns the findings of its last checks when all input is processed, and nothing when it is stopped. */
     private Optional<List<Finding>> follow(
-            PipelinePart part, MillraceServer server, Supplier<Progress> snapshots, RunWatch watch, boolean untilDone)
+            PipelinePart part,
+            MillraceServer server,
+            Supplier<Progress> snapshots,
+            RunWatch watch,
+            Stages stages,
+            boolean untilDone)
             throws InterruptedException {
         long startedMs = System.currentTimeMillis();
         long shownAtMs = 0;
@@ -337,8 +384,9 @@ public final class PipelineRun implements AutoCloseable {
                 watch.show(progress, nowMs);
             }
             if (untilDone) {
-                boolean inputHasEnded = progress.inputHasEnded(part.connectors().size());
-                if (inputHasEnded && !part.connectors().isEmpty()) {
+                int waiting = stages.waitingSources().size();
+                boolean inputHasEnded = progress.inputHasEnded(part.connectors().size() - waiting);
+                if (inputHasEnded && waiting == 0 && !part.connectors().isEmpty()) {
                     server.connectWorker().expectEndOfInput();
                 }
                 Optional<List<Finding>> findings = watch.finish(progress, inputHasEnded, nowMs);

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,20 +31,19 @@ final class RunWatch {
     /**
      * Creates a watch.
      *
-     * @param flushAt see {@link EndOfInput}
      * @param commitJobs has the jobs of this process commit; the end is found by their committed offsets
      */
     RunWatch(
             List<Subscriber> subscribers,
             Backlog backlog,
-            BiPredicate<String, Map<TopicPartition, Long>> flushAt,
+            EndOfInput end,
             Runnable commitJobs,
             Console console,
             List<LiveView> views,
             long startedMs) {
         this.subscribers = subscribers;
         this.backlog = backlog;
-        this.end = new EndOfInput(subscribers, backlog, flushAt);
+        this.end = end;
         this.commitJobs = commitJobs;
         this.console = console;
         this.views = views;
@@ -100,8 +97,7 @@ final class RunWatch {
             return Optional.empty();
         }
         commitJobs.run();
-        return end.reached(progress, nowMs)
-                .filter(last -> schedule.sourcesAreQuiet(nowMs))
+        return end.reached(progress, schedule.sourcesAreQuiet(nowMs), nowMs)
                 .map(last -> new Audit(subscribers, progress).all(last, backlog::isCompacted));
     }
 }

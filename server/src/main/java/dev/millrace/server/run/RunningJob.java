@@ -5,18 +5,30 @@ import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
 import dev.millrace.streams.runtime.StreamThread;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
 
 /** A streams job that runs in this process. */
 final class RunningJob {
 
     private final JobHost.Application job;
     private final JobTopics topics;
+    private final boolean holdsResults;
     private final Warnings warnings = new Warnings();
 
-    RunningJob(JobHost.Application job, JobTopics topics) {
+    RunningJob(JobHost.Application job, JobTopics topics, boolean holdsResults) {
         this.job = job;
         this.topics = topics;
+        this.holdsResults = holdsResults;
+    }
+
+    JobTopics topics() {
+        return topics;
+    }
+
+    boolean holdsResults() {
+        return holdsResults;
     }
 
     /** Starts the job's threads. The warnings of its own code count; those of the engine are about retries and rebalances. */
@@ -43,10 +55,29 @@ final class RunningJob {
                 metrics.produced(),
                 metrics.droppedLate() + metrics.droppedUnmatched() + metrics.droppedInvalid(),
                 metrics.failed(),
-                warnings.lines());
+                warningsOf(metrics),
+                metrics.droppedLate(),
+                metrics.droppedUnmatched());
         List<StreamThread> threads = application.threads();
         boolean busy = !threads.stream().allMatch(StreamThread::waitsForRecords);
         return new JobProgress(account, topics, metrics.consumed(), threads.size(), busy, application.failure());
+    }
+
+    private List<String> warningsOf(StreamsMetrics metrics) {
+        List<String> lines = new ArrayList<>(warnings.lines());
+        if (metrics.droppedLate() > 0) {
+            lines.add("Late records were dropped: raise the grace period of the windows, or read them with onLate()");
+        }
+        if (metrics.droppedUnmatched() > 0) {
+            lines.add(
+                    "A join dropped unmatched records: check their keys, use leftJoin(), or read them with onUnmatched()");
+        }
+        return lines;
+    }
+
+    /** Has the job send the results that it holds back. */
+    Future<?> endInput() {
+        return job.application().endInput();
     }
 
     /** Has the job commit soon, whatever its interval. */

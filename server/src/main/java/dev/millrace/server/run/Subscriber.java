@@ -14,11 +14,18 @@ import org.apache.kafka.common.internals.Topic;
  *
  * @param group its consumer group
  * @param topics the topics that it names
+ * @param global those among them that it reads without its group
  * @param patterns those of further topics
  * @param certain whether it reads just these topics, on the run's cluster; if not, only its group can tell
  */
 record Subscriber(
-        String name, Account.Kind kind, String group, Set<String> topics, List<Pattern> patterns, boolean certain) {
+        String name,
+        Account.Kind kind,
+        String group,
+        Set<String> topics,
+        Set<String> global,
+        List<Pattern> patterns,
+        boolean certain) {
 
     static Subscriber ofSink(String name, Map<String, String> config) {
         String regex = config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "");
@@ -32,24 +39,27 @@ record Subscriber(
                 Account.Kind.SINK,
                 group,
                 Set.copyOf(ConnectorDefinition.list(topics)),
+                Set.of(),
                 regex.isBlank() ? List.of() : List.of(Pattern.compile(regex)),
                 !config.containsKey(ConnectorDefinition.CONSUMER_OVERRIDE + "bootstrap.servers"));
     }
 
     static Subscriber ofJob(String name, String group, JobTopics topics) {
-        return new Subscriber(name, Account.Kind.JOB, group, topics.inputs(), topics.inputPatterns(), true);
+        return new Subscriber(
+                name, Account.Kind.JOB, group, topics.inputs(), topics.global(), topics.inputPatterns(), true);
     }
 
     static Subscriber withUnknownTopics(String name, Account.Kind kind, String group) {
-        return new Subscriber(name, kind, group, Set.of(), List.of(), false);
+        return new Subscriber(name, kind, group, Set.of(), Set.of(), List.of(), false);
     }
 
     boolean isJob() {
         return kind == Account.Kind.JOB;
     }
 
+    /** Returns whether its group reads the topic. */
     boolean reads(String topic) {
-        return topics.contains(topic)
+        return (topics.contains(topic) && !global.contains(topic))
                 || (!Topic.isInternal(topic)
                         && patterns.stream()
                                 .anyMatch(pattern -> pattern.matcher(topic).matches()));

@@ -58,10 +58,14 @@ final class Summary {
         return line(part.name(), part.progress(), part.verb())
                 + String.format(
                         Locale.ROOT,
-                        ", %,d %s, %,d filtered, %,d set aside",
+                        ", %,d %s, %,d filtered%s, %,d set aside",
                         sink ? part.read() : part.written(),
                         sink ? "read" : "written",
                         part.filtered(),
+                        part.late() + part.unmatched() == 0
+                                ? ""
+                                : String.format(
+                                        Locale.ROOT, " (%,d late, %,d unmatched)", part.late(), part.unmatched()),
                         part.setAside());
     }
 

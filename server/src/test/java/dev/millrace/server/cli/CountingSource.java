@@ -13,7 +13,7 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
-/** Writes the numbers from 1 to {@code count} once to each topic in {@code to}, padded to {@code width}. */
+/** Writes the numbers from 1 to {@code count} once to each topic in {@code to}, padded to {@code width}. With {@code keyed}, they are the keys too. */
 public final class CountingSource extends SourceConnector {
 
     private Map<String, String> config;
@@ -38,7 +38,9 @@ public final class CountingSource extends SourceConnector {
         return new ConfigDef()
                 .define("to", ConfigDef.Type.STRING, ConfigDef.Importance.HIGH, "")
                 .define("count", ConfigDef.Type.INT, ConfigDef.Importance.HIGH, "")
-                .define("width", ConfigDef.Type.INT, 0, ConfigDef.Importance.HIGH, "");
+                .define("width", ConfigDef.Type.INT, 0, ConfigDef.Importance.HIGH, "")
+                .define("topic", ConfigDef.Type.STRING, "", ConfigDef.Importance.HIGH, "Names a topic for the run.")
+                .define("keyed", ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.HIGH, "");
     }
 
     @Override
@@ -56,12 +58,19 @@ public final class CountingSource extends SourceConnector {
         @Override
         public void start(Map<String, String> settings) {
             String padding = " ".repeat(Integer.parseInt(settings.getOrDefault("width", "0")));
+            boolean keyed = Boolean.parseBoolean(settings.get("keyed"));
             for (String topic : settings.get("to").split(",")) {
                 Map<String, String> partition = Map.of("table", topic);
                 List<SourceRecord> batch = new ArrayList<>();
                 for (int row = 1; row <= Integer.parseInt(settings.get("count")); row++) {
                     batch.add(new SourceRecord(
-                            partition, Map.of("row", row), topic, Schema.STRING_SCHEMA, row + padding));
+                            partition,
+                            Map.of("row", row),
+                            topic,
+                            keyed ? Schema.STRING_SCHEMA : null,
+                            keyed ? "" + row : null,
+                            Schema.STRING_SCHEMA,
+                            row + padding));
                 }
                 if (context.offsetStorageReader().offset(partition) == null) {
                     batches.add(batch);

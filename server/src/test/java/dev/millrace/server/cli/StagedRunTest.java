@@ -1,0 +1,112 @@
+package dev.millrace.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.server.logging.Logs;
+import dev.millrace.streams.Job;
+import dev.millrace.streams.JobContext;
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.kafka.KafkaJob;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.TimeWindows;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Properties;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs finite pipelines whose jobs have tables. */
+@Tag("long")
+class StagedRunTest {
+
+    @TempDir
+    Path folder;
+
+    /** Counts the orders that have a customer, in one window. */
+    public static final class Sales implements Job {
+
+        @Override
+        public Topology build(JobContext context) {
+            var builder = new StreamsBuilder();
+            KStream<String, String> orders = builder.stream("orders", String.class, order -> Instant.EPOCH);
+            KStream<String, String> joined = context.name().equals("global")
+                    ? orders.join(
+                            builder.globalTable("customers", String.class, String.class),
+                            (id, order) -> id,
+                            (order, customer) -> order)
+                    : orders.join(builder.table("customers", String.class, String.class), (order, customer) -> order);
+            joined.groupBy((id, order) -> "all")
+                    .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                    .count()
+                    .toStream((window, count) -> window.key())
+                    .mapValues(count -> "" + count)
+                    .to(context.name() + "-sales");
+            return builder.build();
+        }
+    }
+
+    /** Copies the orders that have a customer with an earlier timestamp. */
+    public static final class KafkaSales implements KafkaJob {
+
+        @Override
+        public org.apache.kafka.streams.Topology build(JobContext context, Properties config) {
+            config.put("default.key.serde", Serdes.BytesSerde.class);
+            config.put("default.value.serde", Serdes.BytesSerde.class);
+            var builder = new org.apache.kafka.streams.StreamsBuilder();
+            builder.stream("orders")
+                    .join(builder.table("customers"), (order, customer) -> order)
+                    .to("matched");
+            return builder.build();
+        }
+    }
+
+    @AfterEach
+    void reset() {
+        Logs.toStandardError();
+        HoldingSink.WRITTEN.clear();
+    }
+
+    @Test
+    void joins_match_all_rows_of_their_tables() throws IOException {
+        Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
+                name: shop
+                finite: true
+                format: json
+                connectors:
+                  orders: {%1$s, to: orders, topic: orders, count: 2005, keyed: true}
+                  customers: {%1$s, to: customers, topic: customers, count: 2000, keyed: true}
+                  write: {%2$s, topics: 'typed-sales,global-sales,matched'}
+                jobs:
+                  typed: {class: '%3$s'}
+                  global: {class: '%3$s'}
+                  kafka: {class: '%4$s'}
+                """.formatted(
+                        RunCommandTest.SOURCE, RunCommandTest.SINK, Sales.class.getName(), KafkaSales.class.getName()));
+        var out = new StringWriter();
+
+        int status = new Millrace(new PrintWriter(out), new PrintWriter(out))
+                .execute(
+                        "run",
+                        file.toString(),
+                        "--data=" + folder.resolve("data"),
+                        "--override=listeners=PLAINTEXT://127.0.0.1:0",
+                        "--override=http.listeners=http://127.0.0.1:0");
+
+        assertThat(status).as("%s", out).isZero();
+        assertThat(HoldingSink.WRITTEN)
+                .contains("typed-sales=2000", "global-sales=2000")
+                .filteredOn(each -> each.startsWith("matched"))
+                .hasSize(2000);
+        assertThat(out.toString())
+                .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records");
+    }
+}
