@@ -79,15 +79,7 @@ class RestartBench {
                     .all()
                     .get();
             arguments = List.of(
-                    "-Djava.io.tmpdir=" + folder,
-                    "-cp",
-                    System.getProperty("bench.classpath", System.getProperty("java.class.path")),
-                    CountingProcess.class.getName(),
-                    engine,
-                    cluster.bootstrap,
-                    in,
-                    out,
-                    folder.resolve(engine).toString());
+                    engine, cluster.bootstrap, in, out, folder.resolve(engine).toString());
             producer = new KafkaProducer<>(
                     Map.of("bootstrap.servers", cluster.bootstrap, "batch.size", 1 << 17),
                     new StringSerializer(),
@@ -150,23 +142,12 @@ class RestartBench {
         }
 
         private void launch(String purpose, String options) throws IOException {
-            var command = new ArrayList<String>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            command.addAll(List.of(options.split(" ")));
-            command.addAll(arguments);
-            ProcessBuilder launcher = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(
-                            Path.of("target", "restart-" + engine + ".log").toFile());
             long startNs = System.nanoTime();
-            process = launcher.start();
+            process = BenchProcess.launch(CountingProcess.class, options, folder, arguments);
             awaitProbes();
             System.out.printf(
                     "%-15s %-18s %6.2f s, %6.2f s of CPU%n",
-                    engine,
-                    purpose,
-                    (System.nanoTime() - startNs) / 1e9,
-                    process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3);
+                    engine, purpose, (System.nanoTime() - startNs) / 1e9, BenchProcess.cpuSeconds(process));
         }
 
         private void awaitProbes() {
