@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator;
 
+import dev.millrace.streams.plan.BackfillMark;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.BiConsumer;
@@ -13,25 +14,19 @@ public final class Backfill {
     private static final int KEYS_PER_STEP = 10_000;
 
     private final Queue<KeyScan> scans = new ArrayDeque<>();
+    private final OperatorContext context;
     private final TableLookup rows;
     private final CommittedLong sentForVersion;
     private final int version;
     private final BiConsumer<Object, TableLookup.Found> receiver;
 
-    /**
-     * Creates the backfill of one task.
-     *
-     * @param sentForVersion the version that has received all rows; 0 for none
-     * @param version of the operator, such as the size of a ranking; positive
-     */
-    public Backfill(
-            TableOperator table,
-            CommittedLong sentForVersion,
-            int version,
-            BiConsumer<Object, TableLookup.Found> receiver) {
+    /** Creates the backfill of an operator from its first parent. */
+    public Backfill(OperatorSetup setup, BackfillMark mark, BiConsumer<Object, TableLookup.Found> receiver) {
+        TableOperator table = setup.parentTable(0);
+        this.context = setup.context();
         this.rows = table.lookup();
-        this.sentForVersion = sentForVersion;
-        this.version = version;
+        this.sentForVersion = setup.committedLong(mark.store(), BackfillMark.TAG, 0);
+        this.version = mark.version();
         this.receiver = receiver;
         if (sentForVersion.get() != version) {
             sentForVersion.set(0);
@@ -41,6 +36,13 @@ public final class Backfill {
 
     public boolean isDone() {
         return scans.isEmpty();
+    }
+
+    /** Asks for a commit while rows are left, so that the next step does not wait for the commit interval. */
+    public void maybeRequestCommit() {
+        if (!isDone()) {
+            context.requestCommit();
+        }
     }
 
     /** Sends the next rows. The table must be flushed, so that its next change has the sent value as the old one. */

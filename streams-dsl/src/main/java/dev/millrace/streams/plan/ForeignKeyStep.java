@@ -7,7 +7,16 @@ import java.util.List;
 public sealed interface ForeignKeyStep extends Step {
 
     /** Sends requests for the changes of its parent, the left table. The subscriptions are a store of the {@link Respond} step. */
-    record Subscribe(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {}
+    record Subscribe(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {
+        public BackfillMark backfill() {
+            return new BackfillMark(subscriptions, 1);
+        }
+
+        @Override
+        public List<BackfillMark> backfills() {
+            return List.of(backfill());
+        }
+    }
 
     /** Sends responses. Its parents are the topic of the requests and the right table. */
     record Respond(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {

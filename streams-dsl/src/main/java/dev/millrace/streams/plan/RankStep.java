@@ -6,7 +6,16 @@ import java.util.List;
 public sealed interface RankStep extends Step {
 
     /** Sends each change of a table to the partition of the row's group. */
-    record Send(Ranking ranking) implements RankStep {}
+    record Send(Ranking ranking) implements RankStep {
+        public BackfillMark backfill() {
+            return new BackfillMark(ranking.rows(), ranking.size());
+        }
+
+        @Override
+        public List<BackfillMark> backfills() {
+            return List.of(backfill());
+        }
+    }
 
     /** Keeps the rows of each group, and ranks them. */
     record Select(Ranking ranking) implements RankStep {

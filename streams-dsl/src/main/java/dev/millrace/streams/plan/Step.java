@@ -67,6 +67,11 @@ public sealed interface Step
         return List.of();
     }
 
+    /** Returns a mark for each store that this step sends the existing rows of its parent to. */
+    default List<BackfillMark> backfills() {
+        return List.of();
+    }
+
     /** Returns the tables that this step reads by key, besides its parents. They run in the same task. */
     default List<PlanNode> lookups() {
         return List.of();

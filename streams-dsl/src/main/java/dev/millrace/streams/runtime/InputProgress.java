@@ -1,5 +1,7 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.process.Backfills;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,21 +34,30 @@ public final class InputProgress {
      * <p>Offsets are requested before the ends. So the results of all input below the committed offsets are below the ends
      * of the repartition topics; if those ends are committed as well, no record is on its way between sub-topologies.
      *
-     * <p>Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
+     * <p>The rows that an added operator has yet to receive count as input. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
      *
      * @throws org.apache.kafka.common.errors.ApiException if the brokers don't answer
      */
     public boolean drained() throws InterruptedException {
         Set<String> topics = TopicSetup.externalInputs(engine.topics, admin);
         topics.addAll(engine.topics.repartitionTopics());
-        return drained(topics) && hasReached(engine.topics.globalTopics(), engine.globalOffsets);
+        Map<TopicPartition, OffsetAndMetadata> committed = committed();
+        if (engine.topics instanceof InternalTopics own && !Backfills.areCommitted(own, committed)) {
+            return false;
+        }
+        return hasReached(topics, offsetsOf(committed))
+                && hasReached(engine.topics.globalTopics(), engine.globalOffsets);
     }
 
     /** Returns whether the application has committed all records of these topics, or they have none. */
     boolean drained(Set<String> topics) throws InterruptedException {
-        var reached = new HashMap<TopicPartition, Long>();
-        committed().forEach((partition, offset) -> reached.put(partition, offset.offset()));
-        return hasReached(topics, reached);
+        return hasReached(topics, offsetsOf(committed()));
+    }
+
+    private static Map<TopicPartition, Long> offsetsOf(Map<TopicPartition, OffsetAndMetadata> committed) {
+        var offsets = new HashMap<TopicPartition, Long>();
+        committed.forEach((partition, offset) -> offsets.put(partition, offset.offset()));
+        return offsets;
     }
 
     /** Returns the offsets that the application's instances have committed. */

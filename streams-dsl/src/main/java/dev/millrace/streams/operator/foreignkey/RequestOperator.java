@@ -3,7 +3,6 @@ package dev.millrace.streams.operator.foreignkey;
 import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
-import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
@@ -22,18 +21,19 @@ final class RequestOperator extends Operator {
         this.format = new JoinFormat(setup, step.join());
         this.left = step.join().left();
         this.partition = setup.partition();
-        TableOperator table = setup.parentTable(0);
-        table.sendOldValues(true);
-        this.backfill = new Backfill(
-                table,
-                setup.committedLong(step.subscriptions(), 's', 0),
-                1,
-                (key, row) -> process(key, row.value(), row.timestampMs()));
+        setup.parentTable(0).sendOldValues(true);
+        this.backfill =
+                new Backfill(setup, step.backfill(), (key, row) -> process(key, row.value(), row.timestampMs()));
     }
 
     @Override
     public void start() {
         backfill.step();
+    }
+
+    @Override
+    public void afterStep() {
+        backfill.maybeRequestCommit();
     }
 
     @Override

@@ -12,7 +12,7 @@ public final class RankOperators {
 
     public static Operator create(RankStep step, OperatorSetup setup) {
         if (step instanceof RankStep.Send send) {
-            return new RowSender(setup, send.ranking());
+            return new RowSender(setup, send);
         }
         Ranking ranking = ((RankStep.Select) step).ranking();
         return new TopNOperator(setup, ranking, new RankFormat(setup, ranking));

@@ -6,6 +6,7 @@ import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.plan.RankStep;
 import dev.millrace.streams.plan.Ranking;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
@@ -23,17 +24,14 @@ final class RowSender extends Operator {
     /** The table's close time at the last flush, when no change of a closed window was held back. */
     private long closeTimeMs = EventClock.UNKNOWN;
 
-    RowSender(OperatorSetup setup, Ranking ranking) {
+    RowSender(OperatorSetup setup, RankStep.Send step) {
         super(setup);
         this.table = setup.parentTable(0);
-        this.ranking = ranking;
+        this.ranking = step.ranking();
         this.format = new RankFormat(setup, ranking);
         this.partition = setup.partition();
         this.backfill = new Backfill(
-                table,
-                setup.committedLong(ranking.rows(), 'n', 0),
-                ranking.size(),
-                (key, row) -> processChange(key, row.value(), null, row.timestampMs()));
+                setup, step.backfill(), (key, row) -> processChange(key, row.value(), null, row.timestampMs()));
         if (ranking.grouping() != null) {
             table.sendOldValues(true);
         }
@@ -59,6 +57,11 @@ final class RowSender extends Operator {
     @Override
     public void start() {
         backfill.step();
+    }
+
+    @Override
+    public void afterStep() {
+        backfill.maybeRequestCommit();
     }
 
     @Override
