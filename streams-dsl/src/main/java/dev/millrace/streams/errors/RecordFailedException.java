@@ -6,6 +6,10 @@ package dev.millrace.streams.errors;
  */
 public final class RecordFailedException extends StreamsException {
 
+    public RecordFailedException(String message) {
+        super(message);
+    }
+
     public RecordFailedException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -32,7 +32,7 @@ public interface KGroupedStream<K, V> {
 
     /** Aggregates the records of each key into a result of another type. */
     default <A> KTable<K, A> aggregate(Initializer<A> initializer, Aggregator<? super K, ? super V, A> aggregator) {
-        return aggregate(initializer, aggregator, Materialized.with(null, null));
+        return aggregate(initializer, aggregator, null, Materialized.with(null, null));
     }
 
     default <A> KTable<K, A> aggregate(
@@ -49,5 +49,15 @@ public interface KGroupedStream<K, V> {
             Materialized<K, A> materialized);
 
     /** Aggregates by key and window instead of by key. */
-    TimeWindowedKStream<K, V> windowedBy(TimeWindows windows);
+    TimeWindowedKStream<K, V> windowedBy(Windows windows);
+
+    default TimeWindowedKStream<K, V> windowedBy(TimeWindows windows) {
+        return windowedBy((Windows) windows);
+    }
+
+    /** Aggregates by key and sliding window. Records with a null value are dropped and counted. */
+    TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows);
+
+    /** Aggregates by key and session. */
+    SessionWindowedKStream<K, V> windowedBy(SessionWindows windows);
 }

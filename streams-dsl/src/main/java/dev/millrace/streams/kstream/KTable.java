@@ -329,6 +329,9 @@ public interface KTable<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector,
             Grouped<KR, VR> grouped);
 
+    /** Holds changes back: until their window closes, or for a span of event time. See {@link Suppressed}. */
+    KTable<K, V> suppress(Suppressed<? super K> suppressed);
+
     /** Returns the changes of this table as a stream, with deletions as null values. */
     default KStream<K, V> toStream() {
         return toStream((Named) null);

@@ -4,13 +4,13 @@ import java.time.Duration;
 
 /**
  * Windows of a fixed size, aligned to the epoch: tumbling, or hopping if they advance by less than their size. A window
- * closes when the highest event time has passed its end by the grace period; later records for it are dropped and counted.
+ * closes when the highest event time has passed its end by the grace period; later records for it are late.
  *
  * @param graceMs {@link #UNLIMITED_GRACE} in milliseconds for windows that never close
  */
-public record TimeWindows(long sizeMs, long advanceMs, long graceMs) {
+public record TimeWindows(long sizeMs, long advanceMs, long graceMs) implements Windows {
 
-    /** Windows never close, for input in any order. The store keeps all windows for good. */
+    /** No record closes a window, for input in any order. The store keeps all windows, and final results come at the end of the input. */
     public static final Duration UNLIMITED_GRACE = Duration.ofMillis(Long.MAX_VALUE);
 
     public TimeWindows {
@@ -21,9 +21,7 @@ public record TimeWindows(long sizeMs, long advanceMs, long graceMs) {
             throw new IllegalArgumentException(
                     "Windows of " + sizeMs + " ms can advance by 1 ms up to their size, not by " + advanceMs + " ms.");
         }
-        if (graceMs < 0) {
-            throw new IllegalArgumentException("The grace period must not be negative: " + graceMs + " ms.");
-        }
+        WindowLengths.check("grace period", graceMs);
     }
 
     public static TimeWindows ofSizeWithNoGrace(Duration size) {
@@ -44,11 +42,24 @@ public record TimeWindows(long sizeMs, long advanceMs, long graceMs) {
         return graceMs == Long.MAX_VALUE;
     }
 
-    /**
-     * Returns the start of the earliest window that covers the time. The next ones follow in steps of {@link #advanceMs}.
-     */
+    @Override
     public long earliestStart(long timestampMs) {
         return Math.max(0, timestampMs - sizeMs + advanceMs) / advanceMs * advanceMs;
+    }
+
+    @Override
+    public long latestStart(long timestampMs) {
+        return timestampMs / advanceMs * advanceMs;
+    }
+
+    @Override
+    public long nextStart(long startMs) {
+        return Math.min(startMs, Long.MAX_VALUE - advanceMs) + advanceMs;
+    }
+
+    @Override
+    public long endOf(long startMs) {
+        return Math.min(startMs, Long.MAX_VALUE - sizeMs) + sizeMs;
     }
 
     /** Returns the latest end of a closed window, given the highest event time. */

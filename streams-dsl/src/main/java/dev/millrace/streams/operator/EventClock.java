@@ -57,16 +57,20 @@ public final class EventClock {
         return Math.max(timeMs.get() - graceMs, closedMs.get());
     }
 
+    /** Returns the close time that the wall clock has reached, or at the end of the input the greatest time. */
+    public long dueTimeMs(Idleness idleness) {
+        return idleness.isEndOfInput() ? Long.MAX_VALUE : idleness.eventTimeMs(timeMs.get()) - graceMs;
+    }
+
     /**
-     * Closes the open windows whose grace period has passed on the wall clock, or at the end of the input all of them. Later windows stay open,
-     * so that old input can continue after a pause. Event time that is ahead of the wall clock runs on at its speed.
+     * Closes the open windows that are {@linkplain #dueTimeMs due}. Later windows stay open, so that old input can continue after a pause.
      *
-     * @param lastEndMs the close time at which the latest open window is closed
+     * @param lastEndMs the close time at which the latest open window is closed. If windows that are not due are left out, a wrong timestamp in
+     *     the future does not close the time before it
      * @return whether the close time has moved
      */
     public boolean onIdle(Idleness idleness, long lastEndMs) {
-        long wantedMs =
-                idleness.isEndOfInput() ? lastEndMs : Math.min(lastEndMs, idleness.eventTimeMs(timeMs.get()) - graceMs);
+        long wantedMs = Math.min(lastEndMs, dueTimeMs(idleness));
         if (wantedMs <= Math.max(closeTimeMs(), UNKNOWN)) {
             return false;
         }

@@ -34,6 +34,9 @@ public interface OperatorSetup {
     /** Returns the partition that the task reads. */
     int partition();
 
+    /** Returns the number of changed keys that a store with a cache combines; 0 if the application has no caches. */
+    int dirtyKeysMax();
+
     /** Opens a store of one value per key and window. The task restores it, and flushes it after the operator. */
     TaskStore openStore(StoreSpec spec);
 

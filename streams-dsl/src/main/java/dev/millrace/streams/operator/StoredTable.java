@@ -82,7 +82,7 @@ public abstract class StoredTable extends TableOperator {
 
     @Override
     protected Object identityOf(Object key) {
-        return store.spec().windows() != null && key instanceof Windowed<?> windowed
+        return store.spec().isWindowed() && key instanceof Windowed<?> windowed
                 ? new Windowed<>(store.identityOf(windowed.key()), windowed.window())
                 : store.identityOf(key);
     }

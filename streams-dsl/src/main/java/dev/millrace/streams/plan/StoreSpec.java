@@ -43,6 +43,11 @@ public record StoreSpec(
                 windows == null ? "" : OperatorNode.WINDOWED);
     }
 
+    /** Returns whether the store keeps one value per key and tumbling, hopping or calendar window. */
+    public boolean isWindowed() {
+        return layout.startsWith(OperatorNode.WINDOWED);
+    }
+
     public StoreSpec withLayout(String other) {
         return new StoreSpec(name, keySerde, valueSerde, windows, logged, topicConfig, cached, other);
     }

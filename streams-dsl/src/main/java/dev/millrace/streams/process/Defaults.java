@@ -4,6 +4,7 @@ import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.plan.CountSerde;
 import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.WindowedKeys;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.stored.StoredClasses;
 import dev.millrace.streams.record.topic.TopicFormat;
@@ -27,6 +28,10 @@ public record Defaults(
 
     /** Returns the key serde of a store or repartition topic: its own, else the default one, else the inferred one. */
     Serde<?> keySerde(@Nullable Serde<?> own) {
+        if (own instanceof WindowedKeys<?> windowed) {
+            Serde<?> inner = orInferred(keySerde, true);
+            return inner instanceof InferredSerde ? inner : windowed.around(inner);
+        }
         return orInferred(own != null ? own : keySerde, true);
     }
 
@@ -48,7 +53,10 @@ public record Defaults(
 
     /** Returns the key serde of an output topic: its own, else the default one, else that of the format. */
     Serde<?> outputKeySerde(Step.Sink sink) {
-        return orFormat(keySerde(sink.keySerde()), true);
+        Serde<?> serde = keySerde(sink.keySerde());
+        return sink.keySerde() instanceof WindowedKeys<?> windowed && !(serde instanceof InferredSerde)
+                ? WholeOrWindowedSerializer.serde(keySerde(null), windowed)
+                : orFormat(serde, true);
     }
 
     /** As for the key. A count is in the format if its key is; a job with key serdes writes eight bytes, as Kafka Streams does. */

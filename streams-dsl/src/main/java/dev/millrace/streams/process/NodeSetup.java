@@ -221,6 +221,11 @@ final class NodeSetup implements OperatorSetup {
     }
 
     @Override
+    public int dirtyKeysMax() {
+        return Math.max(0, blueprint.dirtyKeysMax());
+    }
+
+    @Override
     public TaskStore openStore(StoreSpec spec) {
         TaskStore store = openStore(
                 spec,

@@ -2,6 +2,7 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.window.WindowQueries;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
@@ -82,6 +83,13 @@ final class OperatorChain implements TaskGraph {
                         && table.store().name().equals(store))
                 .map(node -> node.getValue().globalTable(node.getKey()))
                 .findAny();
+    }
+
+    List<WindowQueries> windowStores() {
+        return operators.stream()
+                .filter(WindowQueries.class::isInstance)
+                .map(WindowQueries.class::cast)
+                .toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.window.WindowQueries;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -206,6 +207,11 @@ public final class StreamTask {
         return graph instanceof OperatorChain chain
                 ? chain.globalTable(store).map(rows -> (ReadOnlyKeyValueStore<K, V>) (ReadOnlyKeyValueStore<?, ?>) rows)
                 : Optional.empty();
+    }
+
+    /** Returns the stores of this library's windowed aggregates, of any kind of windows. */
+    public List<WindowQueries> windowStores() {
+        return graph instanceof OperatorChain chain ? chain.windowStores() : List.of();
     }
 
     /** Returns the stores that are restored from a changelog. */

@@ -4,6 +4,7 @@ import dev.millrace.streams.kstream.Aggregator;
 import dev.millrace.streams.kstream.ForeachAction;
 import dev.millrace.streams.kstream.Initializer;
 import dev.millrace.streams.kstream.KeyValueMapper;
+import dev.millrace.streams.kstream.Merger;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.Reducer;
 import dev.millrace.streams.kstream.ValueJoiner;
@@ -53,6 +54,10 @@ final class Erased {
 
     static ForeachAction<Object, Object> action(ForeachAction<?, ?> action) {
         return (ForeachAction<Object, Object>) action;
+    }
+
+    static Merger<Object, Object> merger(Merger<?, ?> merger) {
+        return (Merger<Object, Object>) merger;
     }
 
     static Folding reducing(Reducer<?> reducer) {

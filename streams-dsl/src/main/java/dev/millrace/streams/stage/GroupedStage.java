@@ -8,14 +8,19 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Reducer;
+import dev.millrace.streams.kstream.SessionWindowedKStream;
+import dev.millrace.streams.kstream.SessionWindows;
+import dev.millrace.streams.kstream.SlidingWindows;
 import dev.millrace.streams.kstream.TimeWindowedKStream;
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.kstream.Windows;
 import dev.millrace.streams.plan.CountSerde;
 import dev.millrace.streams.plan.Folding;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.plan.Windowing;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +67,18 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
     }
 
     @Override
-    public TimeWindowedKStream<K, V> windowedBy(TimeWindows windows) {
-        return new WindowedStage<>(this, windows);
+    public TimeWindowedKStream<K, V> windowedBy(Windows windows) {
+        return new WindowedStage<>(this, new Windowing.Fixed(windows));
+    }
+
+    @Override
+    public TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows) {
+        return new WindowedStage<>(this, new Windowing.Sliding(windows));
+    }
+
+    @Override
+    public SessionWindowedKStream<K, V> windowedBy(SessionWindows windows) {
+        return new SessionStage<>(this, windows);
     }
 
     /** Takes one number more when the options of a count don't name the store, as Kafka Streams does. */

@@ -14,6 +14,7 @@ import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.kstream.Rank;
 import dev.millrace.streams.kstream.Ranked;
+import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TableJoined;
 import dev.millrace.streams.kstream.ValueJoiner;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
@@ -148,6 +149,11 @@ record TableStage<K, V>(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector,
             Grouped<KR, VR> grouped) {
         return new GroupedTableStage<>(this, selector, grouped);
+    }
+
+    @Override
+    public KTable<K, V> suppress(Suppressed<? super K> suppressed) {
+        return Suppression.add(this, suppressed);
     }
 
     @Override

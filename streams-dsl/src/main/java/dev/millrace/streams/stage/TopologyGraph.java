@@ -234,6 +234,13 @@ public final class TopologyGraph {
                 requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.withReadFirst());
     }
 
+    /** Returns the node whose records a source reads from a repartition topic; null for any other node. */
+    @Nullable
+    PlanNode beforeRepartition(PlanNode source) {
+        Repartitioning above = repartitioned.get(source);
+        return above == null ? null : above.parent();
+    }
+
     /** Lets records without a key pass all repartition topics upstream of a join that has a result for them. */
     void keepNullKeysAbove(PlanNode node) {
         var seen = new HashSet<PlanNode>();

@@ -1,33 +1,35 @@
 package dev.millrace.streams.stage;
 
 import dev.millrace.streams.kstream.Aggregator;
+import dev.millrace.streams.kstream.EmitStrategy;
 import dev.millrace.streams.kstream.Initializer;
+import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
-import dev.millrace.streams.kstream.Reducer;
 import dev.millrace.streams.kstream.TimeWindowedKStream;
-import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.plan.Folding;
-import dev.millrace.streams.plan.PlanNode;
-import dev.millrace.streams.plan.WindowStep;
-import dev.millrace.streams.record.stored.InferredSerde;
-import dev.millrace.streams.serde.WindowedSerde;
-import org.apache.kafka.common.serialization.Serde;
+import dev.millrace.streams.plan.Windowing;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the aggregates of a windowed grouping. */
-record WindowedStage<K, V>(GroupedStage<K, V> group, TimeWindows windows) implements TimeWindowedKStream<K, V> {
+/** Builds the aggregates of all windows but sessions. */
+final class WindowedStage<K, V> extends WindowedAggregates<K, V> implements TimeWindowedKStream<K, V> {
 
-    @Override
-    public KTable<Windowed<K>, Long> count(@Nullable Named named, @Nullable Materialized<K, Long> materialized) {
-        return table(group.counted(materialized), "KSTREAM-AGGREGATE-", named, new Folding.Counting());
+    WindowedStage(GroupedStage<K, V> group, Windowing windowing) {
+        super(group, windowing);
     }
 
     @Override
-    public KTable<Windowed<K>, V> reduce(Reducer<V> reducer, @Nullable Named named, Materialized<K, V> materialized) {
-        return table(group.reduced(materialized), "KSTREAM-REDUCE-", named, Erased.reducing(reducer));
+    public TimeWindowedKStream<K, V> emitStrategy(EmitStrategy strategy) {
+        setEmitStrategy(strategy);
+        return this;
+    }
+
+    @Override
+    public TimeWindowedKStream<K, V> onLate(Consumer<KStream<K, V>> late) {
+        addLateReader(late);
+        return this;
     }
 
     @Override
@@ -36,20 +38,6 @@ record WindowedStage<K, V>(GroupedStage<K, V> group, TimeWindows windows) implem
             Aggregator<? super K, ? super V, A> aggregator,
             @Nullable Named named,
             Materialized<K, A> materialized) {
-        return table(materialized, "KSTREAM-AGGREGATE-", named, Erased.aggregating(initializer, aggregator));
-    }
-
-    private <A> KTable<Windowed<K>, A> table(
-            Materialized<K, A> materialized, String prefix, @Nullable Named named, Folding folding) {
-        var aggregation = group.new Aggregation<>(materialized, prefix, named, windows);
-        PlanNode added = aggregation.add(store -> new WindowStep.Aggregate(folding, windows, store));
-        Materialized<K, A> kept = aggregation.materialized;
-        Serde<K> keys = kept.keySerde();
-        Serde<Windowed<K>> windowedKeys = keys == null
-                ? null
-                : keys instanceof InferredSerde
-                        ? InferredSerde.placeholder()
-                        : new WindowedSerde<>(keys, windows.sizeMs());
-        return new TableStage<>(group.graph, added, windowedKeys, kept.valueSerde(), kept.storeName());
+        return aggregated(Erased.aggregating(initializer, aggregator), null, named, materialized);
     }
 }

@@ -85,7 +85,7 @@ final class EntryCache implements TableOwner {
                 table.scan(new KeyRange(Arrays.compareUnsigned(position, floor) > 0 ? position : floor, null), true)) {
             Row row = rows.next();
             for (int left = entriesMax; row != null && left > 0; left--, row = rows.next()) {
-                byte[] key = windowed ? Arrays.copyOfRange(row.key(), Long.BYTES, row.key().length) : row.key();
+                byte[] key = windowed ? withoutPrefix(row.key()) : row.key();
                 action.accept(findOrAdd(format.readKey(key), windowed ? prefix(row.key()) : StateEntry.NO_WINDOW));
             }
             return row == null ? null : row.key();
@@ -100,7 +100,7 @@ final class EntryCache implements TableOwner {
         byte[] key = rowKey(format.keyOf(entry), entry.windowStartMs);
         byte[] row = table.get(key);
         if (row != null) {
-            fill(entry, Arrays.copyOfRange(row, Long.BYTES, row.length), prefix(row));
+            fill(entry, withoutPrefix(row), prefix(row));
             entry.stored = true;
             account(entry, key.length + row.length);
         }
@@ -157,19 +157,27 @@ final class EntryCache implements TableOwner {
         }
     }
 
+    /** Reads the table's rows of the windows that start from the first time on and before the second. Entries in memory replace them. */
+    Cursor storedWindows(long fromMs, long beforeMs, boolean forward) {
+        if (complete) {
+            return () -> null;
+        }
+        byte[] from = prefixed(Math.max(fromMs, expiredBeforeMs), new byte[0]);
+        return table.scan(new KeyRange(from, prefixed(beforeMs, new byte[0])), forward);
+    }
+
     /** Deletes the windows that start before the time and are not in memory. */
     void expireStored(long windowStartMs, ChangelogWriter changelog) {
         if (complete || windowStartMs <= expiredBeforeMs) {
             return;
         }
-        byte[] floor = prefixed(windowStartMs, new byte[0]);
-        try (Cursor rows = table.scan(new KeyRange(prefixed(expiredBeforeMs, new byte[0]), floor), true)) {
+        try (Cursor rows = storedWindows(0, windowStartMs, true)) {
             for (Row row = rows.next(); row != null; row = rows.next()) {
-                byte[] key = Arrays.copyOfRange(row.key(), Long.BYTES, row.key().length);
+                byte[] key = withoutPrefix(row.key());
                 changelog.append(format.recordKey(key, prefix(row.key())), null, prefix(requireNonNull(row.value())));
             }
         }
-        table.discardBelow(floor);
+        table.discardBelow(prefixed(windowStartMs, new byte[0]));
         expiredBeforeMs = windowStartMs;
     }
 
@@ -237,14 +245,18 @@ final class EntryCache implements TableOwner {
         return windowed ? prefixed(windowStartMs, key) : key;
     }
 
-    private static byte[] prefixed(long prefix, byte[] rest) {
+    static byte[] prefixed(long prefix, byte[] rest) {
         return ByteBuffer.allocate(Long.BYTES + rest.length)
                 .putLong(prefix)
                 .put(rest)
                 .array();
     }
 
-    private static long prefix(byte[] bytes) {
+    static byte[] withoutPrefix(byte[] bytes) {
+        return Arrays.copyOfRange(bytes, Long.BYTES, bytes.length);
+    }
+
+    static long prefix(byte[] bytes) {
         return ByteBuffer.wrap(bytes).getLong();
     }
 }

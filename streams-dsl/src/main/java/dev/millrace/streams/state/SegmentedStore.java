@@ -5,8 +5,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store of rows by key, time and qualifier (see {@link SegmentLayout}), which are searched by key and span of time. Each change goes to the
- * changelog at once, with the bytes of Kafka Streams' window and session stores. Rows expire only when the operator says so.
+ * A store of rows by key, time and qualifier (see {@link SegmentLayout}), which are searched by key and span of time. Its
+ * changelog has the bytes of Kafka Streams' window and session stores. Rows expire only when the operator says so.
  *
  * <p>Keys are passed as the result of {@link #keyBytes}, so that a record's key is serialized once. Times are not negative. The task's thread only.
  */
@@ -43,7 +43,20 @@ public final class SegmentedStore implements RestorableStore {
     }
 
     public Object key(TimedRow row) {
-        return format.readKey(row.key());
+        return readKey(row.key());
+    }
+
+    public Object readKey(byte[] key) {
+        return format.readKey(key);
+    }
+
+    /** Returns null if the serde has no bytes for the value. The program may still change them. */
+    public byte @Nullable [] valueBytes(Object value) {
+        return format.valueBytes(value);
+    }
+
+    public Object readValue(byte[] value) {
+        return format.readValue(value);
     }
 
     public Object value(TimedRow row) {
@@ -67,15 +80,29 @@ public final class SegmentedStore implements RestorableStore {
         if (!table.put(row)) {
             return false;
         }
-        if (changelog != ChangelogWriter.NONE) {
-            changelog.append(recordKey(row), row.valueBytes(), row.timestampMs());
-        }
+        log(row);
         return true;
     }
 
     public void remove(TimedRow row) {
-        table.remove(row.key(), row.timeMs(), row.qualifier());
+        removeUnlogged(row);
         logDeletion(row);
+    }
+
+    /** Adds or replaces a row in the table alone. The caller has to {@link #log} it before the next commit. */
+    public void putUnlogged(TimedRow row) {
+        table.put(row);
+    }
+
+    /** Removes a row from the table alone. If the changelog has it, the caller has to call {@link #logDeletion} before the next commit. */
+    public void removeUnlogged(TimedRow row) {
+        table.remove(row.key(), row.timeMs(), row.qualifier());
+    }
+
+    public void log(TimedRow row) {
+        if (changelog != ChangelogWriter.NONE) {
+            changelog.append(recordKey(row), row.valueBytes(), row.timestampMs());
+        }
     }
 
     public @Nullable TimedRow get(byte[] key, long timeMs, long qualifier) {
@@ -121,7 +148,7 @@ public final class SegmentedStore implements RestorableStore {
         }
     }
 
-    private void logDeletion(TimedRow row) {
+    public void logDeletion(TimedRow row) {
         changelog.append(recordKey(row), null, row.timestampMs());
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +66,14 @@ final class StateTable {
         }
     }
 
-    /** Returns the entries of all windows that start before the given time, earliest first. */
-    List<StateEntry> entriesBefore(long windowStartMs) {
+    NavigableSet<Long> windowStarts() {
+        return windows.navigableKeySet();
+    }
+
+    /** Returns the entries of the windows that start from the first time on and before the second, earliest first. */
+    List<StateEntry> entriesBetween(long fromMs, long beforeMs) {
         var entries = new ArrayList<StateEntry>();
-        for (StateEntry head : windows.headMap(windowStartMs, false).values()) {
+        for (StateEntry head : windows.subMap(fromMs, beforeMs).values()) {
             for (StateEntry at = head; at != null; at = at.nextInWindow) {
                 entries.add(at);
             }

@@ -64,6 +64,7 @@ public final class StoreView {
         };
     }
 
+    /** Kept for programs built with the first version of the library. */
     public static <K, V> ReadOnlyWindowStore<K, V> windows(List<TaskStore> parts) {
         return new ReadOnlyWindowStore<>() {
             @Override

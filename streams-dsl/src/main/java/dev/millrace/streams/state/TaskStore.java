@@ -53,10 +53,10 @@ public final class TaskStore implements RestorableStore {
             int dirtyMax,
             Tables tables) {
         this.spec = spec;
-        this.format = new ChangelogFormat(serdes, topic, spec.windows() != null);
+        this.format = new ChangelogFormat(serdes, topic, spec.isWindowed());
         this.identities = new KeyIdentity(serdes.key().serde(), format);
         this.cache = new EntryCache(
-                spec.name(), identities, format, spec.windows() != null, tables, spec.logged() ? topic : null);
+                spec.name(), identities, format, spec.isWindowed(), tables, spec.logged() ? topic : null);
         this.changelog = changelog;
         this.dirtyMax = spec.cached() ? dirtyMax : 0;
     }
@@ -216,14 +216,20 @@ public final class TaskStore implements RestorableStore {
         return true;
     }
 
-    /** Removes closed windows. Call it after a flush, since removed entries are not sent. */
+    /** Removes closed windows. Kept for programs built with the first version of the library. */
     public void expire(TimeWindows windows, long streamTimeMs) {
-        long closeTimeMs = windows.closeTime(streamTimeMs);
-        if (closeTimeMs >= windows.sizeMs()) {
-            long lastClosedMs = closeTimeMs - windows.sizeMs();
-            cache.entries.entriesBefore(lastClosedMs + 1).forEach(this::delete);
-            cache.expireStored(lastClosedMs - lastClosedMs % windows.advanceMs() + 1, changelog);
-        }
+        expireBefore(windows.earliestStart(Math.max(0, windows.closeTime(streamTimeMs))));
+    }
+
+    /** Removes the windows that start before the time. Call it after a flush, since removed entries are not sent. */
+    public void expireBefore(long windowStartMs) {
+        cache.entries.entriesBetween(0, windowStartMs).forEach(this::delete);
+        cache.expireStored(windowStartMs, changelog);
+    }
+
+    /** Returns the entries of a windowed store in the order of their windows. */
+    public StoredWindows byWindow() {
+        return new StoredWindows(this, cache, format);
     }
 
     @Override

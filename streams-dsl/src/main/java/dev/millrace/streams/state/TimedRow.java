@@ -12,7 +12,8 @@ import java.util.Arrays;
  */
 public record TimedRow(byte[] key, long timeMs, long qualifier, byte[] content) {
 
-    static byte[] content(long timestampMs, byte[] value) {
+    /** Returns the content of a row with a serialized value. */
+    public static byte[] content(long timestampMs, byte[] value) {
         return ByteBuffer.allocate(Long.BYTES + value.length)
                 .putLong(timestampMs)
                 .put(value)

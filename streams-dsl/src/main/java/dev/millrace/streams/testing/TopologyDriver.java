@@ -4,9 +4,11 @@ import dev.millrace.schemas.client.MemoryRegistry;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.operator.window.WindowQueries;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
+import dev.millrace.streams.state.ReadOnlySessionStore;
 import dev.millrace.streams.state.ReadOnlyWindowStore;
 import dev.millrace.streams.state.StoreView;
 import dev.millrace.streams.state.TaskStore;
@@ -117,8 +119,13 @@ public final class TopologyDriver implements AutoCloseable {
         return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : StoreView.ofProcessor(ofProcessor);
     }
 
+    /** Returns the store of an aggregate of tumbling, hopping, calendar or sliding windows. */
     public <K, V> ReadOnlyWindowStore<K, V> getWindowStore(String name) {
-        return StoreView.windows(parts(name));
+        return windowStore(name);
+    }
+
+    public <K, V> ReadOnlySessionStore<K, V> getSessionStore(String name) {
+        return windowStore(name);
     }
 
     public Counters counters() {
@@ -199,5 +206,17 @@ public final class TopologyDriver implements AutoCloseable {
             throw new IllegalArgumentException("The topology has no store '" + name + "'.");
         }
         return parts;
+    }
+
+    private <K, V> WindowStoreView<K, V> windowStore(String name) {
+        List<WindowQueries> parts = application
+                .tasks()
+                .flatMap(task -> task.windowStores().stream())
+                .filter(store -> store.storeName().equals(name))
+                .toList();
+        if (parts.isEmpty()) {
+            throw new IllegalArgumentException("The topology has no store '" + name + "' of windows.");
+        }
+        return new WindowStoreView<>(parts);
     }
 }

@@ -35,7 +35,9 @@ final class KafkaValues {
             var named = options.storeName() == null
                     ? org.apache.kafka.streams.kstream.Materialized.with(null, null)
                     : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
-            return named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde()));
+            return WindowOperations.withRetention(
+                    named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde())),
+                    options);
         } else if (value instanceof JoinWindows windows) {
             return org.apache.kafka.streams.kstream.JoinWindows.ofTimeDifferenceAndGrace(
                             Duration.ofDays(1), Duration.ofMillis(windows.graceMs()))

@@ -1,28 +1,48 @@
 package dev.millrace.streams.operator.window;
 
-import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.kstream.CalendarWindows;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.kstream.Windows;
 import dev.millrace.streams.operator.Fold;
+import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.PendingChanges;
+import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.StoredTable;
+import dev.millrace.streams.operator.TableLookup;
+import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.state.StateEntry;
+import dev.millrace.streams.state.StoredWindows;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Aggregates by key and window, for each window that covers the record's time. */
-final class WindowAggregateOperator extends StoredTable {
+/**
+ * Aggregates by key and window, for each tumbling, hopping or calendar window that covers the record's time. A calendar's window that begins
+ * before 1970 is stored as if it began then.
+ */
+final class WindowAggregateOperator extends StoredTable implements WindowAggregate, WindowRows, WindowQueries {
 
     private final Fold fold;
-    private final TimeWindows windows;
-    private final EventClock clock;
+    private final Windows windows;
+    private final StoredWindows stored;
+    private final WindowClock clock;
+    private final SideOutput late;
+    private boolean lookedUp;
 
-    WindowAggregateOperator(OperatorSetup setup, WindowStep.Aggregate step) {
+    WindowAggregateOperator(OperatorSetup setup, WindowStep.Aggregate step, Windows windows) {
         super(setup, step.store());
         this.fold = Fold.of(step.folding());
-        this.windows = step.windows();
-        this.clock = setup.clock(step.store(), windows.graceMs());
+        this.windows = windows instanceof CalendarWindows calendar ? new RecentWindows(calendar) : windows;
+        this.stored = store.byWindow();
+        this.clock = new WindowClock(setup, step, this);
+        this.late = setup.sideOutput(Side.LATE);
+        if (step.finalOnly()) {
+            store.feed((entry, value, before) -> {});
+        }
     }
 
     @Override
@@ -32,35 +52,129 @@ final class WindowAggregateOperator extends StoredTable {
             return;
         }
         clock.observe(timestampMs);
-        long closeTimeMs = clock.closeTimeMs();
-        for (long start = windows.earliestStart(timestampMs); start <= timestampMs; start += windows.advanceMs()) {
-            if (start + windows.sizeMs() > closeTimeMs) {
-                fold(fold, store.findOrAdd(key, start), key, value, timestampMs);
+        int closed = 0;
+        long lastStartMs = Math.min(timestampMs, Long.MAX_VALUE - 1);
+        for (long startMs = windows.earliestStart(lastStartMs);
+                startMs <= lastStartMs;
+                startMs = windows.nextStart(startMs)) {
+            long endMs = windows.endOf(startMs);
+            if (clock.isClosed(endMs)) {
+                closed++;
             } else {
-                context.droppedLate();
+                fold(fold, store.findOrAdd(key, Math.max(0, startMs)), key, value, timestampMs);
+                clock.onRow(endMs);
             }
+        }
+        // A stream has the record once. Without one, it is counted for each window.
+        for (int left = late.isRead() ? Math.min(closed, 1) : closed; left > 0; left--) {
+            late.process(key, value, timestampMs);
         }
     }
 
     @Override
-    public long closeTimeMs() {
-        return clock.closeTimeMs();
+    public WindowClock clock() {
+        return clock;
     }
 
+    @Override
+    public void onIdle(Idleness idleness) {
+        clock.onIdle(idleness);
+    }
+
+    @Override
+    public long closeTimeMs() {
+        return clock.closedEndMs();
+    }
+
+    /** A table that is looked up keeps its windows until the next one begins after their grace period, as in Kafka Streams. */
     @Override
     public void expire() {
-        store.expire(windows, clock.timeMs());
+        long expiryMs = clock.expiryTimeMs();
+        if (lookedUp) {
+            expiryMs = Math.min(
+                    expiryMs, Math.max(0, windows.latestStart(Math.max(0, clock.timeMs()))) - windows.graceMs());
+        }
+        store.expireBefore(firstOpenStartMs(expiryMs));
     }
 
     @Override
-    protected Object keyOf(StateEntry entry) {
-        var window = new Window(entry.windowStartMs, entry.windowStartMs + windows.sizeMs());
-        return new Windowed<>(store.key(entry), window);
+    public long firstClosingAfter(long timeMs) {
+        long startMs = stored.firstFrom(firstOpenStartMs(timeMs));
+        return startMs == StoredWindows.NONE ? Long.MAX_VALUE : windows.endOf(startMs);
+    }
+
+    @Override
+    public long lastClosingBy(long timeMs) {
+        long startMs = stored.lastBefore(firstOpenStartMs(timeMs));
+        return startMs == StoredWindows.NONE ? Long.MIN_VALUE : windows.endOf(startMs);
+    }
+
+    @Override
+    public void sendFinal(long afterMs, long untilMs) {
+        stored.read(
+                firstOpenStartMs(afterMs),
+                firstOpenStartMs(untilMs),
+                (key, startMs, value, timestampMs) -> forwardChange(windowed(key, startMs), value, null, timestampMs));
+    }
+
+    private long firstOpenStartMs(long closeTimeMs) {
+        return closeTimeMs == Long.MAX_VALUE
+                ? closeTimeMs
+                : Math.max(0, windows.earliestStart(Math.max(0, closeTimeMs)));
+    }
+
+    private Windowed<Object> windowed(Object key, long storedStartMs) {
+        long startMs = storedStartMs == 0 ? windows.earliestStart(0) : storedStartMs;
+        return new Windowed<>(key, new Window(startMs, windows.endOf(startMs)));
+    }
+
+    @Override
+    protected Windowed<Object> keyOf(StateEntry entry) {
+        return windowed(store.key(entry), entry.windowStartMs);
     }
 
     @Override
     protected @Nullable StateEntry entryOf(Object key) {
         var windowed = (Windowed<?>) key;
-        return store.find(windowed.key(), windowed.window().start());
+        long startMs = windowed.window().start();
+        return clock.isPublished(windows.endOf(startMs)) ? store.find(windowed.key(), Math.max(0, startMs)) : null;
+    }
+
+    @Override
+    public TableLookup lookup() {
+        lookedUp = true;
+        return super.lookup();
+    }
+
+    @Override
+    protected PendingChanges.@Nullable Pending cachedChange(Object key) {
+        return clock.sendsFinalOnly() ? null : super.cachedChange(key);
+    }
+
+    @Override
+    public String storeName() {
+        return store.spec().name();
+    }
+
+    @Override
+    public List<KeyValue<Windowed<Object>, Object>> rows(@Nullable Object key) {
+        var found = new ArrayList<KeyValue<Windowed<Object>, Object>>();
+        if (key == null) {
+            stored.read(
+                    0,
+                    Long.MAX_VALUE,
+                    (each, startMs, value, timestampMs) -> found.add(KeyValue.pair(windowed(each, startMs), value)));
+            return found;
+        }
+        for (long startMs = stored.firstFrom(0);
+                startMs != StoredWindows.NONE;
+                startMs = stored.firstFrom(startMs + 1)) {
+            StateEntry entry = store.find(key, startMs);
+            Object value = entry == null ? null : store.value(entry);
+            if (value != null) {
+                found.add(KeyValue.pair(windowed(key, startMs), value));
+            }
+        }
+        return found;
     }
 }

@@ -1,4 +1,4 @@
-/** Runs the aggregates of windows. */
+/** Runs the aggregates of windows, and the operators that hold results back. */
 @Deterministic
 package dev.millrace.streams.operator.window;
 

@@ -1,0 +1,188 @@
+package dev.millrace.streams.operator.window;
+
+import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.operator.KeyScan;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.PendingChanges;
+import dev.millrace.streams.operator.TableLookup;
+import dev.millrace.streams.operator.TableOperator;
+import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.state.SegmentLayout;
+import dev.millrace.streams.state.SegmentedStore;
+import dev.millrace.streams.state.TimedCursor;
+import dev.millrace.streams.state.TimedRow;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the changes of each key until the event time has passed the first of them by a limit, and then sends them as one. A row's time in the
+ * buffer is that of its first change. Its value is the value that was last sent and the latest one, each after its length or -1 for null.
+ */
+final class SuppressUntilLimitOperator extends TableOperator {
+
+    private static final int NULL_LENGTH = -1;
+
+    private final TableOperator parent;
+    private final SegmentedStore buffer;
+    private final BufferUse use;
+    private final EventClock clock;
+
+    /** No held row has an earlier time. */
+    private long earliestMs;
+
+    private record Held(byte @Nullable [] sent, byte @Nullable [] latest) {
+
+        static Held of(TimedRow row) {
+            var in = ByteBuffer.wrap(row.valueBytes());
+            return new Held(read(in), read(in));
+        }
+
+        byte[] encode() {
+            var out = ByteBuffer.allocate(size(sent) + size(latest));
+            return write(write(out, sent), latest).array();
+        }
+
+        private static int size(byte @Nullable [] value) {
+            return Integer.BYTES + (value == null ? 0 : value.length);
+        }
+
+        private static ByteBuffer write(ByteBuffer out, byte @Nullable [] value) {
+            return value == null
+                    ? out.putInt(NULL_LENGTH)
+                    : out.putInt(value.length).put(value);
+        }
+
+        private static byte @Nullable [] read(ByteBuffer in) {
+            int length = in.getInt();
+            if (length == NULL_LENGTH) {
+                return null;
+            }
+            byte[] value = new byte[length];
+            in.get(value);
+            return value;
+        }
+    }
+
+    SuppressUntilLimitOperator(OperatorSetup setup, WindowStep.SuppressUntilLimit step) {
+        super(setup);
+        this.parent = setup.parentTable(0);
+        // Rows are removed one by one, so a single segment does, and a key is found by one search.
+        this.buffer = setup.openStore(
+                step.store(), opened -> SegmentedStore.openIndexed(opened, SegmentLayout.WINDOWS, Long.MAX_VALUE));
+        this.use = new BufferUse(name, step.buffer());
+        this.clock = setup.clock(step.store(), step.limitMs());
+        parent.sendOldValues(true);
+    }
+
+    @Override
+    public void start() {
+        use.count(buffer, row -> true);
+    }
+
+    @Override
+    public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+        clock.observe(timestampMs);
+        byte[] keyBytes = buffer.keyBytes(key);
+        TimedRow held = find(keyBytes);
+        var values = new Held(held == null ? bytesOf(before) : Held.of(held).sent, bytesOf(value));
+        long sinceMs = held == null ? timestampMs : held.timeMs();
+        var row = new TimedRow(keyBytes, sinceMs, 0, TimedRow.content(timestampMs, values.encode()));
+        buffer.put(row);
+        use.replace(held, row);
+        earliestMs = Math.min(earliestMs, sinceMs);
+        sendUntil(clock.closeTimeMs());
+        use.check();
+    }
+
+    @Override
+    public void onIdle(Idleness idleness) {
+        sendUntil(clock.dueTimeMs(idleness));
+    }
+
+    /** Sends the rows that are held since the time or longer, and further ones while the buffer is full. */
+    private void sendUntil(long timeMs) {
+        if (earliestMs > timeMs && !use.mustSendEarly()) {
+            return;
+        }
+        try (TimedCursor rows = buffer.byTime(earliestMs, Long.MAX_VALUE, true)) {
+            TimedRow row = rows.next();
+            for (; row != null && (row.timeMs() <= timeMs || use.mustSendEarly()); row = rows.next()) {
+                send(row);
+            }
+            earliestMs = row == null ? Long.MAX_VALUE : row.timeMs();
+        }
+    }
+
+    private void send(TimedRow row) {
+        Held values = Held.of(row);
+        buffer.removeUnlogged(row);
+        use.replace(row, null);
+        Origin current = context.origin();
+        context.setOrigin(Origin.NONE);
+        forwardChange(buffer.key(row), valueOf(values.latest), valueOf(values.sent), row.timestampMs());
+        context.setOrigin(current);
+        buffer.logDeletion(row);
+    }
+
+    private @Nullable TimedRow find(byte[] key) {
+        try (TimedCursor rows = buffer.ofKey(key, 0, Long.MAX_VALUE, true)) {
+            return rows.next();
+        }
+    }
+
+    private byte @Nullable [] bytesOf(@Nullable Object value) {
+        return value == null ? null : buffer.valueBytes(value);
+    }
+
+    private @Nullable Object valueOf(byte @Nullable [] bytes) {
+        return bytes == null ? null : buffer.readValue(bytes);
+    }
+
+    /** A window ends no earlier than its changes, so those that end before the earliest held change have none. */
+    @Override
+    public long closeTimeMs() {
+        return Math.min(super.closeTimeMs(), earliestMs - 1);
+    }
+
+    /** The parent lacks the rows whose deletion is held. */
+    @Override
+    public List<KeyScan> keyScans() {
+        var scans = new ArrayList<>(super.keyScans());
+        scans.add(new TimedWindowRows(buffer, 0, this::send).keyScan(buffer::key));
+        return scans;
+    }
+
+    @Override
+    public boolean sendOldValues(boolean required) {
+        return true;
+    }
+
+    /** Shows each row as it was last sent. The event time of a row with held changes is unknown. */
+    @Override
+    public TableLookup lookup() {
+        TableLookup rows = parent.lookup();
+        PendingChanges changes = parent.pendingChanges();
+        return key -> {
+            TimedRow held = find(buffer.keyBytes(key));
+            if (held != null) {
+                return withoutTime(valueOf(Held.of(held).sent));
+            }
+            PendingChanges.Pending pending = changes.find(key);
+            return pending != null && pending.cached() ? withoutTime(pending.before()) : rows.find(key);
+        };
+    }
+
+    private static TableLookup.@Nullable Found withoutTime(@Nullable Object value) {
+        return value == null ? null : new TableLookup.Found(value, EventClock.UNKNOWN);
+    }
+
+    @Override
+    protected Object identityOf(Object key) {
+        return Bytes.wrap(buffer.keyBytes(key));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.millrace.streams.operator.window;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.Idleness;
+import dev.millrace.streams.operator.OperatorContext;
+import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.plan.Windowing;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when the windows of an aggregate close, and has their final results sent if the aggregate sends no others. */
+final class WindowClock {
+
+    private final Windowing windowing;
+    private final boolean finalOnly;
+    private final EventClock clock;
+    private final WindowRows rows;
+    private final OperatorContext context;
+    private final Supplier<FinalResults> newFinals;
+
+    /** Null unless results are held back, by the aggregate or downstream. */
+    private @Nullable FinalResults finals;
+
+    private long committedCloseTimeMs = Long.MIN_VALUE;
+
+    WindowClock(OperatorSetup setup, WindowStep.Aggregate step, WindowRows rows) {
+        this.windowing = step.windowing();
+        this.finalOnly = step.finalOnly();
+        this.clock = setup.clock(step.store(), windowing.graceMs());
+        this.rows = rows;
+        this.context = setup.context();
+        FinalResults.Sender sender = finalOnly ? rows::sendFinal : (afterMs, untilMs) -> {};
+        this.newFinals = () -> new FinalResults(setup, step.store(), rows, sender, clock.closeTimeMs());
+        this.finals = finalOnly ? newFinals.get() : null;
+    }
+
+    /** Has the end of the input close all windows. An operator that holds their results back calls it while the task is built. */
+    void closeAtEndOfInput() {
+        if (finals == null) {
+            finals = newFinals.get();
+        }
+    }
+
+    /** Moves the clock to a record's time. */
+    void observe(long timestampMs) {
+        clock.observe(timestampMs);
+        sendClosed();
+    }
+
+    /** Notes that a window has a row. */
+    void onRow(long closingMs) {
+        if (finals != null) {
+            finals.onRow(closingMs);
+        }
+    }
+
+    void onIdle(Idleness idleness) {
+        if (!idleness.isEndOfInput()) {
+            clock.onIdle(idleness, rows.lastClosingBy(clock.dueTimeMs(idleness)));
+            sendClosed();
+        } else if (finals != null) {
+            finals.sendUntil(clock.closeTimeMs());
+            finals.sendAll(windowing.closingMs(windowing.lastEndMs(Math.max(clock.timeMs(), context.wallClockMs()))));
+        }
+    }
+
+    boolean sendsFinalOnly() {
+        return finalOnly;
+    }
+
+    /** Returns the latest end of a closed window; negative if there is none. */
+    long closedEndMs() {
+        return Math.max(closeTimeMs(), EventClock.UNKNOWN) - windowing.closingDelayMs();
+    }
+
+    long timeMs() {
+        return clock.timeMs();
+    }
+
+    /** Returns the time up to which all closing times have passed. */
+    long closeTimeMs() {
+        return finals == null ? clock.closeTimeMs() : Math.max(clock.closeTimeMs(), finals.sentUntilMs());
+    }
+
+    boolean isClosed(long closingMs) {
+        return closingMs <= clock.closeTimeMs() || (finals != null && finals.isSent(closingMs));
+    }
+
+    /** Returns whether a window's row is part of the table: at once, or from its final result on. */
+    boolean isPublished(long closingMs) {
+        return !finalOnly || requireNonNull(finals).isSent(closingMs);
+    }
+
+    /**
+     * Returns the close time up to which rows may be deleted before this commit. Rows of final results stay until the next one: without a
+     * transaction, a tombstone could else outlast a crash that loses the result.
+     */
+    long expiryTimeMs() {
+        long previousMs = committedCloseTimeMs;
+        committedCloseTimeMs = closeTimeMs();
+        return finals == null ? committedCloseTimeMs : previousMs;
+    }
+
+    private void sendClosed() {
+        if (finalOnly) {
+            requireNonNull(finals).sendUntil(clock.closeTimeMs());
+        }
+    }
+}

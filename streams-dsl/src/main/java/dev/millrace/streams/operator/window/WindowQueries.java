@@ -1,0 +1,15 @@
+package dev.millrace.streams.operator.window;
+
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.Windowed;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the store of a windowed aggregate, for test drivers. */
+public interface WindowQueries {
+
+    String storeName();
+
+    /** Returns the stored windows of a key with their values, or for null those of all keys, in no guaranteed order. */
+    List<KeyValue<Windowed<Object>, Object>> rows(@Nullable Object key);
+}
