@@ -93,6 +93,22 @@ class TableJoinOperatorTest {
     }
 
     @Test
+    void a_change_that_reaches_one_side_before_it_changes_the_other_has_the_right_old_values() {
+        KTable<String, String> table = test.table("left");
+        KTable<String, String> first = table.filter((key, value) -> true);
+        KTable<String, String> second =
+                table.toStream().toTable(Materialized.<String, String>as("copy").withCachingDisabled());
+        test.start(
+                first.join(second, TableJoinOperatorTest::pair)
+                        .groupBy((key, both) -> KeyValue.pair(both, both))
+                        .count(),
+                1);
+        test.put("left", "k", "a");
+        test.put("left", "k", "b");
+        assertThat(test.changes()).containsExactly("a+a=1", "a+a=0", "b+a=0", "b+b=1");
+    }
+
+    @Test
     void keys_without_equals_have_the_right_old_values() {
         KTable<byte[], String> table = test.builder.table("left", Consumed.with(Serdes.ByteArray(), TEXT));
         KTable<String, Long> counts = table.join(
