@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.processor;
 
+import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
@@ -29,6 +30,8 @@ final class TimerService {
     private final List<StoredTimers> onWallClock = new ArrayList<>();
     /** Null without timers on event time. */
     private @Nullable EventClock clock;
+    /** The time of the latest timer when the input ended; unknown while records arrive. The task may announce the end many times. */
+    private CommittedLong endLimitMs = new CommittedLong(EventClock.UNKNOWN);
 
     TimerService(OperatorSetup setup, List<StreamStep.TimerSpec> specs, Consumer<Runnable> runner) {
         this.operator = setup.name();
@@ -41,6 +44,7 @@ final class TimerService {
             (spec.wallClock() ? onWallClock : onEventTime).add(timers);
             if (!spec.wallClock() && clock == null) {
                 clock = setup.clock(spec.store(), 0);
+                endLimitMs = setup.committedLong(spec.store(), 'e', EventClock.UNKNOWN);
             }
         }
     }
@@ -68,6 +72,7 @@ final class TimerService {
     void onRecord(long timestampMs) {
         if (clock != null) {
             clock.observe(timestampMs);
+            endLimitMs.set(EventClock.UNKNOWN);
             fireOnEventTime();
         }
     }
@@ -84,17 +89,28 @@ final class TimerService {
         }
     }
 
-    /** Fires up to the latest timer that is set, so that a callback which sets its timer again comes to an end. Event time does not move. */
+    /** Fires up to the latest timer, so that a callback which sets its timer again comes to an end. Event time does not move. */
     void onIdle(Idleness idleness) {
         if (clock == null) {
             return;
         }
+        if (!idleness.isEndOfInput()) {
+            fire(onEventTime, Math.min(latestMs(), idleness.eventTimeMs(clock.timeMs())));
+            return;
+        }
+        if (endLimitMs.get() == EventClock.UNKNOWN) {
+            endLimitMs.set(latestMs());
+        }
+        fire(onEventTime, endLimitMs.get());
+    }
+
+    private long latestMs() {
         long latestMs = EventClock.UNKNOWN;
         for (StoredTimers timers : onEventTime) {
             Deadline last = timers.deadlines.last();
             latestMs = last == null ? latestMs : Math.max(latestMs, last.timeMs());
         }
-        fire(onEventTime, Math.min(latestMs, idleness.eventTimeMs(clock.timeMs())));
+        return latestMs;
     }
 
     void flush() {

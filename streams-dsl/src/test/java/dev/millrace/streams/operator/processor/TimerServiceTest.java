@@ -90,6 +90,8 @@ class TimerServiceTest {
             test.pipe("in", "again", "10", 0);
             test.pipe("in", "b", "25", 0);
             test.driver.endInput();
+            test.driver.crash();
+            test.driver.endInput();
 
             assertThat(test.lines("out")).endsWith("again=fired@10", "again=fired@20", "b=fired@25");
         }
