@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator.processor;
 
-import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorContext;

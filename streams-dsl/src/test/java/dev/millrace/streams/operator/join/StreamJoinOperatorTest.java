@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.BytesDeserializer;
 import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamJoinOperatorTest {
@@ -170,6 +171,7 @@ class StreamJoinOperatorTest {
 
     /** Each record that is not late meets all its partners, or is unmatched. */
     @Test
+    @Tag("long")
     void random_input_gives_the_straight_result_through_crashes_and_rebalances() {
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new Random(seed);

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TimerServiceTest {
@@ -123,6 +124,7 @@ class TimerServiceTest {
     }
 
     @Test
+    @Tag("long")
     void timers_fire_exactly_once_and_in_order_through_crashes_and_rebalances() {
         write(
                 read(builder, "in")
