@@ -48,6 +48,7 @@ final class WindowOperations {
                         .reduce(Functions::combine)
                         .groupBy((window, value) -> KeyValue.pair(window.key(), value))
                         .reduce(Integer::sum, (sum, value) -> sum - value)),
+                Operation.stream("joined windows", WindowOperations::joined),
                 Operation.stream(
                         "sliding windows",
                         in -> flatten(sliding(in)
@@ -128,6 +129,14 @@ final class WindowOperations {
         return in.stream()
                 .groupByKey()
                 .windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(in.duration(1, 5), in.duration(0, 4)));
+    }
+
+    private static KStream<String, Integer> joined(RandomTopology in) {
+        var windows = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4));
+        KTable<Windowed<String>, Integer> left =
+                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
+        return flatten(
+                left.join(in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine), Functions::combine));
     }
 
     /** Only its retention keeps Kafka Streams from extending closed sessions, so it is exactly that of the open ones. */
