@@ -8,6 +8,7 @@ import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.kafka.KafkaJob;
+import dev.millrace.streams.kstream.EmitStrategy;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.io.IOException;
@@ -24,14 +25,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs finite pipelines whose jobs have tables. */
+/** Runs finite pipelines whose jobs have tables and hold results back. */
 @Tag("long")
 class StagedRunTest {
 
     @TempDir
     Path folder;
 
-    /** Counts the orders that have a customer, in one window. */
+    /** Counts the orders that have a customer, as the final result of one window. */
     public static final class Sales implements Job {
 
         @Override
@@ -46,6 +47,7 @@ class StagedRunTest {
                     : orders.join(builder.table("customers", String.class, String.class), (order, customer) -> order);
             joined.groupBy((id, order) -> "all")
                     .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                    .emitStrategy(EmitStrategy.onWindowClose())
                     .count()
                     .toStream((window, count) -> window.key())
                     .mapValues(count -> "" + count)
@@ -76,7 +78,7 @@ class StagedRunTest {
     }
 
     @Test
-    void joins_match_all_rows_of_their_tables() throws IOException {
+    void joins_match_all_rows_of_their_tables_and_the_last_window_reaches_the_sink() throws IOException {
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
                 name: shop
                 finite: true
@@ -104,8 +106,7 @@ class StagedRunTest {
         assertThat(status).as("%s", out).isZero();
         assertThat(HoldingSink.WRITTEN)
                 .contains("typed-sales=2000", "global-sales=2000")
-                .filteredOn(each -> each.startsWith("matched"))
-                .hasSize(2000);
+                .hasSize(2 + 2000);
         assertThat(out.toString())
                 .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records");
     }

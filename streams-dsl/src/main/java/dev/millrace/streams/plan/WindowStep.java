@@ -16,6 +16,11 @@ public sealed interface WindowStep extends Step {
         return List.of(store());
     }
 
+    @Override
+    default boolean holdsResults() {
+        return !(this instanceof Aggregate aggregate) || aggregate.finalOnly();
+    }
+
     /**
      * Aggregates a stream by key and window.
      *

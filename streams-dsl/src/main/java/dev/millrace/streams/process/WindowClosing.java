@@ -55,7 +55,7 @@ final class WindowClosing {
         marks.forEach(HeldResults::onRecords);
     }
 
-    /** Closes windows, upstream first. Returns false if the time was up before all were closed. */
+    /** Closes windows, upstream first. Returns false if the time was up before all were closed, or if calls to a service are open. */
     boolean close(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
         for (Stage stage : stages) {
             List<Input> own = inputs.stream()
@@ -63,7 +63,8 @@ final class WindowClosing {
                     .toList();
             long asOfMs = own.stream().mapToLong(Input::caughtUpMs).min().orElse(CatchUp.UNKNOWN);
             Idleness idleness = own.stream().anyMatch(Input::hasRecords) ? null : idleness(asOfMs, lastRecordMs);
-            if (idleness != null && !stage.node().onIdle(idleness, timeIsUp)) {
+            if (idleness != null
+                    && (!stage.node().onIdle(idleness.within(timeIsUp), timeIsUp) || timeIsUp.getAsBoolean())) {
                 return false;
             }
             if (stage.held() != null) {

@@ -11,6 +11,7 @@ import dev.millrace.streams.state.DeadlineStore.Deadline;
 import dev.millrace.streams.state.TimedRow;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +49,11 @@ final class OuterResults {
     /** Sends the results of closed windows if a search is due. The window that counts is that of the side whose record has arrived. */
     void maybeSend(JoinSide arrived, long closeTimeMs) {
         if (awaitedMs.get() == NONE || arrived.isClosed(awaitedMs.get(), closeTimeMs)) {
-            send(closeTimeMs);
+            send(closeTimeMs, () -> false);
         }
     }
 
-    void send(long closeTimeMs) {
+    void send(long closeTimeMs, BooleanSupplier timeIsUp) {
         long lastSentMs = EventClock.UNKNOWN;
         for (JoinSide side = nextSide(closeTimeMs); side != null; side = nextSide(closeTimeMs)) {
             Deadline closed = requireNonNull(side.waiting.first());
@@ -60,6 +61,9 @@ final class OuterResults {
             TimedRow row = side.take(closed);
             if (row != null) {
                 sender.accept(side, row);
+            }
+            if (timeIsUp.getAsBoolean()) {
+                return;
             }
         }
         awaitedMs.set(lastReadMs(lastSentMs));

@@ -52,7 +52,7 @@ final class StreamJoinOperator extends Operator {
 
     private void onRecord(JoinSide side, @Nullable Object key, @Nullable Object value, long timestampMs) {
         clock.observe(timestampMs);
-        sendUnmatched(clock.closeTimeMs());
+        sendUnmatched(clock.closeTimeMs(), () -> false);
         if (value == null) {
             context.droppedInvalid();
         } else if (key == null) {
@@ -107,8 +107,8 @@ final class StreamJoinOperator extends Operator {
     @Override
     public void onIdle(Idleness idleness) {
         long closeTimeMs = idleness.isEndOfInput() ? Long.MAX_VALUE : idleness.eventTimeMs(clock.timeMs()) - graceMs;
-        sendUnmatched(closeTimeMs);
-        outerResults.send(closeTimeMs);
+        sendUnmatched(closeTimeMs, idleness.timeIsUp());
+        outerResults.send(closeTimeMs, idleness.timeIsUp());
     }
 
     @Override
@@ -124,12 +124,12 @@ final class StreamJoinOperator extends Operator {
         right.expire();
     }
 
-    private void sendUnmatched(long closeTimeMs) {
-        sendUnmatched(left, closeTimeMs);
-        sendUnmatched(right, closeTimeMs);
+    private void sendUnmatched(long closeTimeMs, BooleanSupplier timeIsUp) {
+        sendUnmatched(left, closeTimeMs, timeIsUp);
+        sendUnmatched(right, closeTimeMs, timeIsUp);
     }
 
-    private void sendUnmatched(JoinSide side, long closeTimeMs) {
+    private void sendUnmatched(JoinSide side, long closeTimeMs, BooleanSupplier timeIsUp) {
         if (side.isOuter) {
             return;
         }
@@ -142,6 +142,9 @@ final class StreamJoinOperator extends Operator {
             } else {
                 side.waiting.remove(closed.key(), closed.timeMs());
                 context.droppedUnmatched();
+            }
+            if (timeIsUp.getAsBoolean()) {
+                return;
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.plan.StoreSpec;
+import java.util.function.BooleanSupplier;
 
 /**
  * Has the result of each window sent once, in the order of the {@linkplain Windowing closing times}. Its progress is committed with the task's
@@ -71,13 +72,29 @@ final class FinalResults {
         }
     }
 
+    /** Sends the windows that close by the time, one closing time after the other. Returns false if the time was up before the last. */
+    boolean sendInSteps(long closeTimeMs, BooleanSupplier timeIsUp) {
+        for (long stepMs = rows.firstClosingAfter(sentUntilMs.get());
+                stepMs < closeTimeMs;
+                stepMs = rows.firstClosingAfter(stepMs)) {
+            sendUntil(stepMs);
+            if (timeIsUp.getAsBoolean()) {
+                return false;
+            }
+        }
+        sendUntil(closeTimeMs);
+        return true;
+    }
+
     /**
-     * Sends all windows.
+     * Sends all windows, unless the time is up before.
      *
      * @param plausibleMs later closing times stem from wrong timestamps
      */
-    void sendAll(long plausibleMs) {
-        sendUntil(rows.lastClosingBy(plausibleMs));
+    void sendAll(long plausibleMs, BooleanSupplier timeIsUp) {
+        if (!sendInSteps(rows.lastClosingBy(plausibleMs), timeIsUp)) {
+            return;
+        }
         long afterMs = sentUntilMs.get();
         long lastMs = rows.lastClosingBy(Long.MAX_VALUE);
         if (lastMs > afterMs) {

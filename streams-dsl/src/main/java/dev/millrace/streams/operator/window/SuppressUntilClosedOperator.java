@@ -127,17 +127,18 @@ final class SuppressUntilClosedOperator extends TableOperator {
     @Override
     public void onIdle(Idleness idleness) {
         long plausibleMs;
+        long dueMs;
         if (upstream.isEmpty()) {
             plausibleMs = step.lastClosingMs(Math.max(clock.timeMs(), context.wallClockMs()));
             finals.sendUntil(clock.closeTimeMs());
-            finals.sendUntil(rows.lastClosingBy(Math.min(plausibleMs, clock.dueTimeMs(idleness))));
+            dueMs = rows.lastClosingBy(Math.min(plausibleMs, clock.dueTimeMs(idleness)));
         } else {
             plausibleMs =
                     upstream.stream().mapToLong(WindowClock::closeTimeMs).max().orElseThrow();
-            finals.sendUntil(plausibleMs);
+            dueMs = plausibleMs;
         }
-        if (idleness.isEndOfInput()) {
-            finals.sendAll(plausibleMs);
+        if (finals.sendInSteps(dueMs, idleness.timeIsUp()) && idleness.isEndOfInput()) {
+            finals.sendAll(plausibleMs, idleness.timeIsUp());
         }
     }
 

@@ -16,6 +16,7 @@ import dev.millrace.streams.state.TimedRow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -95,24 +96,27 @@ final class SuppressUntilLimitOperator extends TableOperator {
         buffer.put(row);
         use.replace(held, row);
         earliestMs = Math.min(earliestMs, sinceMs);
-        sendUntil(clock.closeTimeMs());
+        sendUntil(clock.closeTimeMs(), () -> false);
         use.check();
     }
 
     @Override
     public void onIdle(Idleness idleness) {
-        sendUntil(clock.dueTimeMs(idleness));
+        sendUntil(clock.dueTimeMs(idleness), idleness.timeIsUp());
     }
 
     /** Sends the rows that are held since the time or longer, and further ones while the buffer is full. */
-    private void sendUntil(long timeMs) {
+    private void sendUntil(long timeMs, BooleanSupplier timeIsUp) {
         if (earliestMs > timeMs && !use.mustSendEarly()) {
             return;
         }
         try (TimedCursor rows = buffer.byTime(earliestMs, Long.MAX_VALUE, true)) {
             TimedRow row = rows.next();
-            for (; row != null && (row.timeMs() <= timeMs || use.mustSendEarly()); row = rows.next()) {
+            for (boolean goOn = true;
+                    goOn && row != null && (row.timeMs() <= timeMs || use.mustSendEarly());
+                    row = rows.next()) {
                 send(row);
+                goOn = !timeIsUp.getAsBoolean();
             }
             earliestMs = row == null ? Long.MAX_VALUE : row.timeMs();
         }

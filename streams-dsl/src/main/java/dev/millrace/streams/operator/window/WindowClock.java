@@ -59,12 +59,23 @@ final class WindowClock {
 
     void onIdle(Idleness idleness) {
         if (!idleness.isEndOfInput()) {
-            clock.onIdle(idleness, rows.lastClosingBy(clock.dueTimeMs(idleness)));
-            sendClosed();
+            closeInSteps(idleness, rows.lastClosingBy(clock.dueTimeMs(idleness)));
         } else if (finals != null) {
             finals.sendUntil(clock.closeTimeMs());
-            finals.sendAll(windowing.closingMs(windowing.lastEndMs(Math.max(clock.timeMs(), context.wallClockMs()))));
+            finals.sendAll(
+                    windowing.closingMs(windowing.lastEndMs(Math.max(clock.timeMs(), context.wallClockMs()))),
+                    idleness.timeIsUp());
         }
+    }
+
+    /** Moves the clock no further than the results are sent, since closed windows expire. */
+    private void closeInSteps(Idleness idleness, long lastMs) {
+        long stepMs = clock.closeTimeMs();
+        do {
+            stepMs = finalOnly ? Math.min(rows.firstClosingAfter(stepMs), lastMs) : lastMs;
+            clock.onIdle(idleness, stepMs);
+            sendClosed();
+        } while (stepMs < lastMs && !idleness.timeIsUp().getAsBoolean());
     }
 
     boolean sendsFinalOnly() {
