@@ -33,6 +33,7 @@ final class RandomSchedule {
     /** A task with the output of its open transaction. */
     private record Member(DrivenTask task, List<Runnable> uncommitted) {
         void commit() {
+            task.task().flush();
             task.commit();
             uncommitted.forEach(Runnable::run);
             uncommitted.clear();
