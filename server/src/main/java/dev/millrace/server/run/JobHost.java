@@ -128,11 +128,13 @@ final class JobHost {
                         topology.tableTopics(),
                         topology.globalTopics());
                 return new RunningJob(
-                        new Application(name, application, application::close), topics, topology.holdsResults());
+                        new Application(name, application, application::close), topics,
+                        topology.holdsResults(),
+                        topology.plan().hasBackfills());
             }
             if (KafkaJob.class.isAssignableFrom(type)) {
                 var made = new ObservedKafkaJob((KafkaJob) type.getConstructor().newInstance(), brokers);
-                return new RunningJob(KafkaJobs.create(made, context, config), made.topics(), false);
+                return new RunningJob(KafkaJobs.create(made, context, config), made.topics(), false, false);
             }
             throw new UserError("job " + name + ": " + job.className() + " does not implement " + Job.class.getName()
                     + " or " + KafkaJob.class.getName());

@@ -15,12 +15,14 @@ final class RunningJob {
     private final JobHost.Application job;
     private final JobTopics topics;
     private final boolean holdsResults;
+    private final boolean hasBackfills;
     private final Warnings warnings = new Warnings();
 
-    RunningJob(JobHost.Application job, JobTopics topics, boolean holdsResults) {
+    RunningJob(JobHost.Application job, JobTopics topics, boolean holdsResults, boolean hasBackfills) {
         this.job = job;
         this.topics = topics;
         this.holdsResults = holdsResults;
+        this.hasBackfills = hasBackfills;
     }
 
     JobTopics topics() {
@@ -29,6 +31,11 @@ final class RunningJob {
 
     boolean holdsResults() {
         return holdsResults;
+    }
+
+    /** Returns whether an added operator may have rows left to receive, which the positions of the job's group don't show. */
+    boolean mayBackfill() {
+        return hasBackfills && !job.application().drained();
     }
 
     /** Starts the job's threads. The warnings of its own code count; those of the engine are about retries and rebalances. */

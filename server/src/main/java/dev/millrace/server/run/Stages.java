@@ -68,6 +68,11 @@ final class Stages {
         return pending.stream().anyMatch(stage -> stage.starts().contains(job));
     }
 
+    /** Returns whether a job that has all its topics may still send the existing rows of a table. Asks the brokers. */
+    boolean mayBackfill(Set<String> existing) {
+        return jobs.values().stream().anyMatch(job -> existing.containsAll(job.topics().inputs()) && job.mayBackfill());
+    }
+
     boolean isComplete() {
         return pending.isEmpty() && endings.isEmpty();
     }

@@ -109,6 +109,13 @@ public record TopologyPlan(
         return topics;
     }
 
+    /** Returns whether a step may have to send the existing rows of a table. */
+    public boolean hasBackfills() {
+        return subTopologies.stream()
+                .flatMap(sub -> sub.nodes().stream())
+                .anyMatch(node -> !node.step().backfills().isEmpty());
+    }
+
     /** Returns the topology as text, in the format of Kafka Streams' {@code Topology#describe}. */
     public String describe() {
         return PlanDescription.of(this);
