@@ -128,7 +128,8 @@ final class JobHost {
                         topology.tableTopics(),
                         topology.globalTopics());
                 return new RunningJob(
-                        new Application(name, application, application::close), topics,
+                        new Application(name, application, application::close),
+                        topics,
                         topology.holdsResults(),
                         topology.plan().hasBackfills());
             }

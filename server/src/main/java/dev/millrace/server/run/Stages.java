@@ -70,7 +70,8 @@ final class Stages {
 
     /** Returns whether a job that has all its topics may still send the existing rows of a table. Asks the brokers. */
     boolean mayBackfill(Set<String> existing) {
-        return jobs.values().stream().anyMatch(job -> existing.containsAll(job.topics().inputs()) && job.mayBackfill());
+        return jobs.values().stream()
+                .anyMatch(job -> existing.containsAll(job.topics().inputs()) && job.mayBackfill());
     }
 
     boolean isComplete() {

@@ -63,6 +63,10 @@ final class OperatorChain implements TaskGraph {
         return lastRecordMs;
     }
 
+    void setMayReplay(boolean mayReplay) {
+        context.mayBeReplay = mayReplay;
+    }
+
     /** Returns the stores of one value per key and window. */
     List<TaskStore> stores() {
         return nodes.values().stream().flatMap(node -> node.taskStores.stream()).toList();

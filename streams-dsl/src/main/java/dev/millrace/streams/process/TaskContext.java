@@ -44,6 +44,7 @@ final class TaskContext implements OperatorContext {
     @Nullable
     TaskTime time;
 
+    boolean mayBeReplay;
     boolean commitRequested;
 
     TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
@@ -86,6 +87,11 @@ final class TaskContext implements OperatorContext {
     public void setOrigin(Origin origin) {
         record = origin.record();
         headers = origin.headers();
+    }
+
+    @Override
+    public boolean mayBeReplay() {
+        return mayBeReplay;
     }
 
     @Override

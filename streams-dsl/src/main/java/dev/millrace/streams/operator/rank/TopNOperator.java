@@ -19,21 +19,36 @@ final class TopNOperator extends StoredTable {
 
     private final RankFormat format;
     private final GroupStore groups;
+    private final int size;
 
-    /** The groups that have changed since they were ranked, with the newest event time of their changes. */
-    private final Map<Bytes, Long> changed = new LinkedHashMap<>();
+    /** The groups that have changed since they were ranked. */
+    private final Map<Bytes, Changes> changed = new LinkedHashMap<>();
+
+    /** Sums up the changes of a group. After a replay, the stored ranks may differ from the delivered ones, so all are sent. */
+    private static final class Changes {
+        long newestMs;
+        boolean replayed;
+        boolean replayedDeletion;
+    }
 
     TopNOperator(OperatorSetup setup, Ranking ranking, RankFormat format) {
         super(setup, format.ranksStore());
         this.format = format;
+        this.size = ranking.size();
         this.groups = setup.openStore(ranking.rows(), rows -> new GroupStore(rows, ranking, format.rows));
     }
 
     @Override
     public void process(Object key, Object value, long timestampMs) {
         var group = (Bytes) key;
-        groups.apply(RowChange.decode(group, (byte[]) value), timestampMs);
-        changed.merge(group, timestampMs, Math::max);
+        RowChange change = RowChange.decode(group, (byte[]) value);
+        groups.apply(change, timestampMs);
+        Changes changes = changed.computeIfAbsent(group, first -> new Changes());
+        changes.newestMs = Math.max(changes.newestMs, timestampMs);
+        if (context.mayBeReplay()) {
+            changes.replayed = true;
+            changes.replayedDeletion |= change.value() == null;
+        }
         if (changed.size() > store.dirtyMax()) {
             rankFirst();
         }
@@ -52,18 +67,21 @@ final class TopNOperator extends StoredTable {
 
     private void rankFirst() {
         Bytes group = changed.keySet().iterator().next();
-        long timestampMs = requireNonNull(changed.remove(group));
+        Changes changes = requireNonNull(changed.remove(group));
         IntFunction<Object> keys = format.ranksOf(group);
         int rank = 1;
-        for (Candidate row : groups.best(group, timestampMs)) {
+        for (Candidate row : groups.best(group, changes.newestMs)) {
             StateEntry entry = store.findOrAdd(keys.apply(rank++), StateEntry.NO_WINDOW);
             byte[] ranked = RankFormat.rankedBytes(row.id().key(), row.bytes());
-            if (!Arrays.equals(store.valueBytes(entry), ranked)) {
-                update(entry, format.readRanked(ranked), timestampMs);
+            if (changes.replayed || !Arrays.equals(store.valueBytes(entry), ranked)) {
+                update(entry, format.readRanked(ranked), changes.newestMs);
             }
         }
+        while (changes.replayedDeletion && rank <= size) {
+            update(store.findOrAdd(keys.apply(rank++), StateEntry.NO_WINDOW), null, changes.newestMs);
+        }
         for (StateEntry entry = entryOf(keys.apply(rank)); entry != null; entry = entryOf(keys.apply(++rank))) {
-            update(entry, null, timestampMs);
+            update(entry, null, changes.newestMs);
         }
     }
 

@@ -5,15 +5,21 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.CalendarWindows;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.Rank;
 import dev.millrace.streams.kstream.Ranked;
+import dev.millrace.streams.kstream.SessionWindows;
+import dev.millrace.streams.kstream.SlidingWindows;
+import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.testing.TestOutputTopic;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +30,12 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares rankings with a straight computation, over commits, checkpoints, crashes and rebalances. {@code -Dseeds} runs more. */
+@Tag("long")
 class RandomRankingsTest {
 
     private static final Serde<String> TEXT = Serdes.String();
@@ -102,6 +110,57 @@ class RandomRankingsTest {
                 in.pipeInput(key, amount, timeMs);
                 if (disturb(driver, random)) {
                     assertThat(read(out)).as("seed %d, time %d", seed, nowMs).isEqualTo(straight(size, grouping));
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void all_kinds_of_windows_rank_the_rows_that_they_send(long seed) {
+        var random = new Random(seed);
+        Duration hours = Duration.ofHours(6);
+        var grouped = builder.stream("in", Consumed.with(TEXT, NUMBER)).groupByKey();
+        KTable<Windowed<String>, Long> sums =
+                switch ((int) (seed % 4)) {
+                    case 0 ->
+                        grouped.windowedBy(SessionWindows.ofInactivityGapAndGrace(hours, hours))
+                                .reduce(Long::sum);
+                    case 1 ->
+                        grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(hours, hours))
+                                .reduce(Long::sum);
+                    case 2 ->
+                        grouped.windowedBy(CalendarWindows.ofDays(ZoneId.of("Europe/Paris")))
+                                .reduce(Long::sum);
+                    default ->
+                        grouped.windowedBy(TimeWindows.ofSizeAndGrace(hours, hours))
+                                .reduce(Long::sum);
+                };
+        if (seed / 4 % 2 == 1) {
+            sums = sums.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()));
+        }
+        Function<Windowed<String>, String> keys = key -> "%s@%012d"
+                        .formatted(
+                                key.key(),
+                                key.window().start() + Duration.ofDays(1).toMillis())
+                + "-" + key.window().end();
+        sums.toStream((key, sum) -> keys.apply(key)).to("sums", Produced.with(TEXT, NUMBER));
+        write(sums.topN(3, (key, sum) -> sum & 1, reverseOrder()), keys);
+
+        try (var driver = start(random)) {
+            var in = driver.createInputTopic("in", TEXT.serializer(), NUMBER.serializer());
+            var sent = driver.createOutputTopic("sums", TEXT.deserializer(), NUMBER.deserializer());
+            var out = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer());
+            for (int hour = 20; hour < 320; hour++) {
+                in.pipeInput(
+                        "k" + random.nextInt(8),
+                        random.nextLong(-9, 10),
+                        Duration.ofHours(hour - random.nextInt(15)).toMillis());
+                if (disturb(driver, random)) {
+                    sent.readKeyValuesToList().forEach(row -> rows.compute(row.key, (key, before) -> row.value));
+                    assertThat(read(out))
+                            .as("seed %d, hour %d", seed, hour)
+                            .isEqualTo(straight(3, (key, sum) -> sum & 1));
                 }
             }
         }
