@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -79,13 +80,13 @@ final class TimerService {
 
     void fireOnEventTime() {
         if (clock != null) {
-            fire(onEventTime, clock.timeMs());
+            fire(onEventTime, clock.timeMs(), () -> false);
         }
     }
 
     void fireOnWallClock() {
         if (!onWallClock.isEmpty()) {
-            fire(onWallClock, context.wallClockMs());
+            fire(onWallClock, context.wallClockMs(), () -> false);
         }
     }
 
@@ -95,13 +96,13 @@ final class TimerService {
             return;
         }
         if (!idleness.isEndOfInput()) {
-            fire(onEventTime, Math.min(latestMs(), idleness.eventTimeMs(clock.timeMs())));
+            fire(onEventTime, Math.min(latestMs(), idleness.eventTimeMs(clock.timeMs())), idleness.timeIsUp());
             return;
         }
         if (endLimitMs.get() == EventClock.UNKNOWN) {
             endLimitMs.set(latestMs());
         }
-        fire(onEventTime, endLimitMs.get());
+        fire(onEventTime, endLimitMs.get(), idleness.timeIsUp());
     }
 
     private long latestMs() {
@@ -117,9 +118,12 @@ final class TimerService {
         byName.values().forEach(timers -> timers.deadlines.flush());
     }
 
-    private void fire(List<StoredTimers> stores, long timeMs) {
+    private void fire(List<StoredTimers> stores, long timeMs, BooleanSupplier timeIsUp) {
         for (StoredTimers due = earliest(stores, timeMs); due != null; due = earliest(stores, timeMs)) {
             runner.accept(due::fireFirst);
+            if (timeIsUp.getAsBoolean()) {
+                return;
+            }
         }
     }
 
