@@ -3,6 +3,7 @@ package dev.millrace.streams.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.JavaBlocks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -79,7 +80,7 @@ public class SpringBootTest {
 
     private URLClassLoader compile() throws IOException {
         List<String> beans = JavaBlocks.of("streams/coming-from-kafka-streams.md").stream()
-                .filter(JavaBlocks::needsSpring)
+                .filter(SpringBootTest::needsSpring)
                 .toList();
         assertThat(beans).hasSize(1);
         Path sources = Files.createDirectories(folder.resolve("classes/words"));
@@ -98,5 +99,9 @@ public class SpringBootTest {
         return (Application) classes.loadClass("words.WordCountApplication")
                 .getMethod("run", String[].class)
                 .invoke(null, (Object) arguments);
+    }
+
+    static boolean needsSpring(String block) {
+        return block.contains("import org.springframework.");
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.streams.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.JavaBlocks;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -43,14 +44,14 @@ class DocumentationTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"streams/coming-from-kafka-streams.md", "streams/failures.md", "pipelines.md"})
+    @ValueSource(strings = {"streams/failures.md", "pipelines.md"})
     void the_snippets_compile(String page) throws IOException {
         assertThat(compilerMessages(page)).isEmpty();
     }
 
     @Test
-    void the_guide_compiles_and_its_test_passes() throws Exception {
-        assertThat(compilerMessages("streams/guide.md")).isEmpty();
+    void the_page_for_existing_applications_compiles_and_its_test_passes() throws Exception {
+        assertThat(compilerMessages("streams/coming-from-kafka-streams.md")).isEmpty();
 
         try (var loader = new URLClassLoader(
                 new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
@@ -65,7 +66,7 @@ class DocumentationTest {
         var classes = new StringBuilder();
         var statements = new StringBuilder();
         List<String> blocks = JavaBlocks.of(page).stream()
-                .filter(block -> !JavaBlocks.needsSpring(block))
+                .filter(block -> !SpringBootTest.needsSpring(block))
                 .toList();
         assertThat(blocks).isNotEmpty();
         for (String block : blocks) {

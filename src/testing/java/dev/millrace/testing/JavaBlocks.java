@@ -1,4 +1,4 @@
-package dev.millrace.streams.kafka;
+package dev.millrace.testing;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,26 +11,22 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Reads and compiles the Java blocks of the docs. */
-final class JavaBlocks {
+public final class JavaBlocks {
 
     private static final Pattern BLOCK = Pattern.compile("```java\\R(.*?)```", Pattern.DOTALL);
 
     private JavaBlocks() {}
 
-    static List<String> of(String page) throws IOException {
+    /** Returns the blocks of a page in {@code docs}, for the tests of a module at the top level. */
+    public static List<String> of(String page) throws IOException {
         return BLOCK.matcher(Files.readString(Path.of("../docs", page)))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
     }
 
-    /** Returns whether a block is left to {@link SpringBootTest}. */
-    static boolean needsSpring(String block) {
-        return block.contains("import org.springframework.");
-    }
-
     /** Puts the classes beside their sources, and returns the compiler's messages. */
-    static String compile(Path... sources) {
+    public static String compile(Path... sources) {
         var messages = new ByteArrayOutputStream();
         String[] arguments = Stream.concat(
                         Stream.of("-proc:none", "-Xlint:deprecation"),
