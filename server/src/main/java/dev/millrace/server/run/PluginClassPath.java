@@ -2,6 +2,7 @@ package dev.millrace.server.run;
 
 import dev.millrace.server.UserError;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 
-/** Creates class loaders for jars and folders of jars. */
+/** Creates class loaders for jars, and for folders of jars or classes. */
 final class PluginClassPath {
 
     private PluginClassPath() {}
@@ -36,9 +37,8 @@ final class PluginClassPath {
                             urls.add(url(jar));
                         }
                     }
-                } else {
-                    urls.add(url(entry));
                 }
+                urls.add(url(entry));
             } catch (IOException e) {
                 throw new UserError("classpath: " + entry + " can't be read: " + e.getMessage(), e);
             }
@@ -75,21 +75,31 @@ final class PluginClassPath {
         return loader(folders);
     }
 
-    /** Returns the names of all classes in the loader's own archives. */
+    /** Returns the names of all classes in the loader's own jars and folders. */
     static List<String> classNames(URLClassLoader loader) {
         List<String> names = new ArrayList<>();
         for (URL url : loader.getURLs()) {
-            try (var jar = new JarFile(Path.of(url.toURI()).toFile())) {
-                jar.stream()
-                        .map(ZipEntry::getName)
+            try {
+                fileNames(Path.of(url.toURI())).stream()
                         .filter(name -> name.endsWith(".class"))
                         .forEach(name -> names.add(name.substring(0, name.length() - ".class".length())
                                 .replace('/', '.')));
-            } catch (IOException | URISyntaxException e) {
+            } catch (IOException | UncheckedIOException | URISyntaxException e) {
                 throw new UserError("classpath: " + url + " can't be read: " + e.getMessage(), e);
             }
         }
         return names;
+    }
+
+    private static List<String> fileNames(Path entry) throws IOException {
+        if (Files.isDirectory(entry)) {
+            try (var files = Files.walk(entry)) {
+                return files.map(file -> entry.relativize(file).toString()).toList();
+            }
+        }
+        try (var jar = new JarFile(entry.toFile())) {
+            return jar.stream().map(ZipEntry::getName).toList();
+        }
     }
 
     private static URL url(Path path) throws MalformedURLException {
