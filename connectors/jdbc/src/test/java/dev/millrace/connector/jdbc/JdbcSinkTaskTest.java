@@ -252,7 +252,8 @@ class JdbcSinkTaskTest {
                     .isInstanceOf(ConnectException.class)
                     .hasMessageStartingWith(
                             "topic orders partition 0 offset 5: the value is String, not a struct or map of"
-                                    + " fields; use another converter, or the HoistField transform; correct the record");
+                                    + " fields; name its column with string.output.value.column.name, or use another converter;"
+                                    + " correct the record");
         }
 
         @Test

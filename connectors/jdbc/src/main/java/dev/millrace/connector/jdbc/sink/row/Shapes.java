@@ -178,7 +178,8 @@ final class Shapes {
         String name = fields.valueColumn();
         if (name.isEmpty()) {
             throw new RowException("the value is " + value.getClass().getSimpleName()
-                    + ", not a struct or map of fields; use another converter, or the HoistField transform");
+                    + ", not a struct or map of fields; name its column with string.output.value.column.name,"
+                    + " or use another converter");
         }
         return Map.of(name, single(name, table, record.valueSchema(), value, SinkRecord::value));
     }
