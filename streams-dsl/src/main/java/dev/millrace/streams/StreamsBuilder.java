@@ -32,6 +32,11 @@ public final class StreamsBuilder {
         return stream(List.of(topic), consumed);
     }
 
+    /** Reads several topics with the application's default serdes. */
+    public <K, V> KStream<K, V> stream(Collection<String> topics) {
+        return stream(topics, Consumed.with(null, null));
+    }
+
     /** Reads several topics. Records that are available at the same time are merged by event time. */
     public <K, V> KStream<K, V> stream(Collection<String> topics, Consumed<K, V> consumed) {
         return graph.stream(List.copyOf(topics), consumed);

@@ -21,6 +21,12 @@ public record Joined<K, V>(
         return new Joined<>(null, keySerde, valueSerde);
     }
 
+    /** Returns the same as {@link #with(Serde, Serde)}. The table has its own serde; the method exists for programs written for Kafka Streams. */
+    public static <K, V> Joined<K, V> with(
+            @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde, @Nullable Serde<?> tableSerde) {
+        return with(keySerde, valueSerde);
+    }
+
     public Joined<K, V> withName(String joinName) {
         return new Joined<>(joinName, keySerde, valueSerde);
     }

@@ -13,6 +13,10 @@ public interface KGroupedStream<K, V> {
         return count(null, null);
     }
 
+    default KTable<K, Long> count(Named named) {
+        return count(named, null);
+    }
+
     default KTable<K, Long> count(Materialized<K, Long> materialized) {
         return count(null, materialized);
     }
