@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Converts a value as a format has decoded it to a type without parts, or fails if that would change the value. */
@@ -64,6 +65,9 @@ public final class Conversions {
             Map.entry(MonthDay.class, value -> MonthDay.parse(toText(value))),
             Map.entry(ZoneId.class, value -> ZoneId.of(toText(value))),
             Map.entry(ZoneOffset.class, value -> ZoneOffset.of(toText(value))));
+
+    /** Words and their separators. Other signs have a meaning: "A-" and "C++" are not the constants A and C. */
+    private static final Pattern WORDS = Pattern.compile("(?!-)[\\p{L}\\p{N} _-]*(?<!-)");
 
     private Conversions() {}
 
@@ -153,12 +157,13 @@ public final class Conversions {
         Map<String, List<Object>> byLetters = byName.values().stream()
                 .collect(Collectors.groupingBy(constant -> RecordMapping.lettersOf(((Enum<?>) constant).name())));
         return value -> {
-            Object exact = byName.get(toText(value));
+            String text = toText(value);
+            Object exact = byName.get(text);
             if (exact != null) {
                 return exact;
             }
-            List<Object> similar = byLetters.getOrDefault(RecordMapping.lettersOf(toText(value)), List.of());
-            if (similar.size() != 1) {
+            List<Object> similar = byLetters.getOrDefault(RecordMapping.lettersOf(text), List.of());
+            if (similar.size() != 1 || !WORDS.matcher(text.strip()).matches()) {
                 throw mismatch(value, type.getSimpleName() + " " + byName.keySet());
             }
             return similar.get(0);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordSerdeTest {
 
@@ -204,6 +205,12 @@ class RecordSerdeTest {
                     .isEqualTo(new Buyer(7, Optional.empty(), null));
         }
         assertThat(value(Status.class, "in transit")).isEqualTo(Status.IN_TRANSIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OPEN-", "-open", "open+", "!OPEN", "open?"})
+    void refuses_a_constant_with_a_further_sign(String text) {
+        assertThatThrownBy(() -> value(Status.class, text)).hasMessageContaining("is no Status [OPEN, IN_TRANSIT]");
     }
 
     @Test
