@@ -93,7 +93,10 @@ final class AvroReaders {
                     default -> in -> AvroValues.readScalar(schema, in);
                 };
         UnaryOperator<Object> conversion = conversion(schema, type);
-        return in -> conversion.apply(requireNonNull(carrier.read(in)));
+        return in -> {
+            Object value = requireNonNull(carrier.read(in));
+            return Conversions.isEmptyCell(value, type) ? null : conversion.apply(value);
+        };
     }
 
     private Reader record(Schema schema, RecordMapping mapping) {

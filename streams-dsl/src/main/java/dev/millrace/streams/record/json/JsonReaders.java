@@ -79,7 +79,7 @@ final class JsonReaders {
                         case VALUE_NUMBER_FLOAT -> fraction(json, type);
                         default -> json.getText();
                     };
-            return conversion.apply(decoder.apply(requireNonNull(value)));
+            return Conversions.isEmptyCell(requireNonNull(value), type) ? null : conversion.apply(decoder.apply(value));
         };
     }
 

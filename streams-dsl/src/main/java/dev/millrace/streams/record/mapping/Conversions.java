@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -34,8 +35,8 @@ import java.util.stream.Collectors;
 /** Converts a value as a format has decoded it to a type without parts, or fails if that would change the value. */
 public final class Conversions {
 
-    private static final Map<String, Boolean> TRUTH = Map.of(
-            "true", true, "yes", true, "on", true, "1", true, "false", false, "no", false, "off", false, "0", false);
+    private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "on", "1");
+    private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "off", "0");
 
     private static final Map<Class<?>, UnaryOperator<Object>> BY_TYPE = Map.ofEntries(
             Map.entry(String.class, Conversions::toText),
@@ -73,6 +74,11 @@ public final class Conversions {
 
     public static boolean isScalar(DeclaredType type) {
         return type.raw().isEnum() || BY_TYPE.containsKey(type.boxed());
+    }
+
+    /** Returns whether a field stands for null: an empty cell of a CSV file is empty text, which a number or a time can't be. */
+    public static boolean isEmptyCell(Object value, DeclaredType type) {
+        return "".equals(value) && type.raw() != String.class && type.raw() != byte[].class && isScalar(type);
     }
 
     /** Returns the conversion to a type. For a type with parts it refuses each value. */
@@ -127,8 +133,9 @@ public final class Conversions {
     }
 
     private static Object toBoolean(Object value) {
-        Boolean truth = TRUTH.get(toText(value).strip().toLowerCase(Locale.ROOT));
-        if (truth == null) {
+        String text = toText(value).strip().toLowerCase(Locale.ROOT);
+        boolean truth = TRUE.contains(text);
+        if (!truth && !FALSE.contains(text)) {
             throw mismatch(value, "boolean");
         }
         return truth;

@@ -139,6 +139,6 @@ final class ExactNumbers {
 
     private static UnfitValueException notWhole(long min, long max, @Nullable Throwable cause) {
         return new UnfitValueException(
-                "the value is no whole number from " + min + " to " + max + ": use a wider type", cause);
+                "the value is no whole number from " + min + " to " + max + ": use a wider type, or BigDecimal", cause);
     }
 }

@@ -112,7 +112,7 @@ public final class RecordMapping {
             if (values[index] == null && type == Optional.class) {
                 values[index] = Optional.empty();
             } else if (values[index] == null && type.isPrimitive()) {
-                throw new UnfitValueException("the field is null, which " + type + " can't hold: use "
+                throw new UnfitValueException("the field is null or empty, which " + type + " can't hold: use "
                                 + components[index].type.boxed().getSimpleName())
                         .at(recordClass.nameOf(index));
             }

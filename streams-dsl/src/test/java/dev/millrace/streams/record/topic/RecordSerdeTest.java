@@ -173,6 +173,7 @@ class RecordSerdeTest {
             java.lang.Double        | 9007199254740993             |
             java.lang.Float         | 1e39                         |
             java.lang.Boolean       | "yes"                        | true
+            java.lang.Boolean       | "f"                          | false
             java.lang.Boolean       | 5                            |
             java.util.UUID          | "1-1-1-1-1"                  |
             java.time.Instant       | "2024-03-01 10:00:00+01"     | 2024-03-01T09:00:00Z
@@ -222,10 +223,24 @@ class RecordSerdeTest {
                 .hasMessageContaining("both match");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void reads_an_empty_cell_as_null_unless_it_is_text(Format format) {
+        record Cells(String customerId, String note, String sentAt, String status) {}
+        record Row(BigDecimal customerId, String note, Optional<Instant> sentAt, Status status) {}
+        var topics = new TopicFormat(format, REGISTRY);
+        byte[] bytes = topics.serde(Cells.class, false).serializer().serialize("cells", new Cells("", "", "", ""));
+
+        assertThat(topics.serde(Row.class, false).deserializer().deserialize("cells", bytes))
+                .hasToString("Row[customerId=null, note=, sentAt=Optional.empty, status=null]");
+        assertThatThrownBy(() -> topics.serde(Buyer.class, false).deserializer().deserialize("cells", bytes))
+                .hasMessage("Buyer.customerId: the field is null or empty, which long can't hold: use Long");
+    }
+
     @Test
     void refuses_null_for_a_primitive() {
         assertThatThrownBy(() -> value(Buyer.class, "{\"customerId\":null}"))
-                .hasMessage("Buyer.customerId: the field is null, which long can't hold: use Long");
+                .hasMessage("Buyer.customerId: the field is null or empty, which long can't hold: use Long");
     }
 
     @ParameterizedTest
