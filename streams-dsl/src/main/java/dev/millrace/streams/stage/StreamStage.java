@@ -275,6 +275,11 @@ class StreamStage<K, V> implements KStream<K, V> {
         return StreamTableJoin.addGlobal(this, table, keySelector, joiner, named, true);
     }
 
+    /** Returns whether the records are in the partitions of their keys without their windows, as those of a windowed aggregate are. */
+    boolean hasWindowsApart() {
+        return !keyChanged && TableKeys.areWindowed(node);
+    }
+
     private PlanNode add(String prefix, @Nullable Named named, Step step) {
         return graph.add(graph.nameOr(named, prefix), step, node);
     }

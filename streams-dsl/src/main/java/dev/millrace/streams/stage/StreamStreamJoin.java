@@ -76,12 +76,16 @@ final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements
         Serde<?> leftKeys = TableKeys.partitioningSerde(left.node);
         Serde<?> rightKeys = TableKeys.partitioningSerde(right.node);
         boolean differ = !left.keyChanged && !right.keyChanged && TableKeys.differ(leftKeys, rightKeys);
-        boolean leftMoves = left.keyChanged || differ;
-        Serde<?> staying = !leftMoves ? leftKeys : right.keyChanged ? options.keySerde() : rightKeys;
+        boolean leftApart = left.hasWindowsApart();
+        boolean rightApart = right.hasWindowsApart();
+        boolean alike = leftApart == rightApart && !differ;
+        boolean leftMoves = left.keyChanged || (leftApart ? !alike : differ && !rightApart);
+        boolean rightMoves = right.keyChanged || (rightApart && !alike);
+        Serde<?> staying = !leftMoves ? leftKeys : rightMoves ? options.keySerde() : rightKeys;
         Serde<?> keys = given != null ? given : staying;
         return List.of(
                 leftMoves ? repartition(left, options.name(), "-left", keys, options.valueSerde()) : left.node,
-                right.keyChanged
+                rightMoves
                         ? repartition(right, options.name(), "-right", keys, options.otherValueSerde())
                         : right.node);
     }
@@ -107,27 +111,27 @@ final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements
 
     @Override
     public WindowJoinedStream<K, V, VO, VR> onLate(Consumer<KStream<K, V>> late) {
-        late.accept(graph.sideStream(node, Side.LATE, keySerde, leftSerde));
+        late.accept(graph.sideStream(node, Side.LATE, keySerde, leftSerde, keyChanged));
         return this;
     }
 
     @Override
     public WindowJoinedStream<K, V, VO, VR> onOtherLate(Consumer<KStream<K, VO>> late) {
-        late.accept(graph.sideStream(node, Side.OTHER_LATE, keySerde, rightSerde));
+        late.accept(graph.sideStream(node, Side.OTHER_LATE, keySerde, rightSerde, keyChanged));
         return this;
     }
 
     @Override
     public WindowJoinedStream<K, V, VO, VR> onUnmatched(Consumer<KStream<K, V>> unmatched) {
         refuseIf(type != JoinType.INNER, "onUnmatched");
-        unmatched.accept(graph.sideStream(node, Side.UNMATCHED, keySerde, leftSerde));
+        unmatched.accept(graph.sideStream(node, Side.UNMATCHED, keySerde, leftSerde, keyChanged));
         return this;
     }
 
     @Override
     public WindowJoinedStream<K, V, VO, VR> onOtherUnmatched(Consumer<KStream<K, VO>> unmatched) {
         refuseIf(type == JoinType.OUTER, "onOtherUnmatched");
-        unmatched.accept(graph.sideStream(node, Side.OTHER_UNMATCHED, keySerde, rightSerde));
+        unmatched.accept(graph.sideStream(node, Side.OTHER_UNMATCHED, keySerde, rightSerde, keyChanged));
         return this;
     }
 

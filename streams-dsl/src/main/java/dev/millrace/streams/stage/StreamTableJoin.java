@@ -38,7 +38,7 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         TopologyGraph graph = stream.graph;
         Serde<K> keys = Options.or(joined.keySerde(), stream.keySerde);
         Serde<V> values = Options.or(joined.valueSerde(), stream.valueSerde);
-        boolean windowsApart = !stream.keyChanged && TableKeys.areWindowed(stream.node);
+        boolean windowsApart = stream.hasWindowsApart();
         TableStage<K, ?> table = other.partitionedByKey(
                 stream.keyChanged ? Options.or(joined.keySerde(), TableKeys.storedSerde(other)) : keys, windowsApart);
         PlanNode input = stream.node;
@@ -82,7 +82,7 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
 
     @Override
     public JoinedStream<K, V, VR> onUnmatched(Consumer<KStream<K, V>> unmatched) {
-        unmatched.accept(graph.sideStream(node, Side.UNMATCHED, keySerde, inputSerde));
+        unmatched.accept(graph.sideStream(node, Side.UNMATCHED, keySerde, inputSerde, keyChanged));
         return this;
     }
 }

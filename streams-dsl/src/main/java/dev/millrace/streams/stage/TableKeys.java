@@ -2,6 +2,7 @@ package dev.millrace.streams.stage;
 
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RankStep;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.record.stored.InferredSerde;
@@ -18,6 +19,11 @@ final class TableKeys {
     /** Returns whether the keys have a window. Such a row is in the partition of its key without the window. */
     static boolean areWindowed(PlanNode table) {
         return origins(table).anyMatch(node -> node.step() instanceof WindowStep.Aggregate);
+    }
+
+    /** Returns whether the keys are ranks. Such a row is in the partition of its group. */
+    static boolean areRanks(PlanNode table) {
+        return origins(table).anyMatch(node -> node.step() instanceof RankStep.Select);
     }
 
     /** Returns the key serde for a store of the table's rows. The default serde knows no windows. */

@@ -164,7 +164,7 @@ record TableStage<K, V>(
 
     /** Returns false for ranks, which are in the partition of their group. */
     boolean isPartitionedByKey() {
-        return !TopN.hasRanksAsKeys(node);
+        return !TableKeys.areRanks(node);
     }
 
     /**

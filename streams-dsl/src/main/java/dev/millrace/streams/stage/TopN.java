@@ -58,15 +58,6 @@ final class TopN {
         return new TableStage<>(graph, ranks, InferredSerde.placeholder(), InferredSerde.placeholder(), grouped.name());
     }
 
-    /** Returns whether a table is a ranking, or is computed from one row by row. */
-    static boolean hasRanksAsKeys(PlanNode table) {
-        // Any operator that needs rows in the partitions of their keys has a repartition topic, and so a source, before
-        // it.
-        return table.step() instanceof RankStep.Select
-                || (table.parents().size() == 1
-                        && hasRanksAsKeys(table.parents().get(0)));
-    }
-
     private static StoreSpec store(String name, @Nullable Serde<?> keys, @Nullable Serde<?> values, String layout) {
         return StoreSpec.of(name, Materialized.with(keys, values), null).withLayout(layout);
     }

@@ -264,7 +264,11 @@ public final class TopologyGraph {
 
     /** Starts a stream of the records that an operator can't use. */
     <K, V> KStream<K, V> sideStream(
-            PlanNode operator, Side side, @Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
+            PlanNode operator,
+            Side side,
+            @Nullable Serde<K> keySerde,
+            @Nullable Serde<V> valueSerde,
+            boolean keyChanged) {
         // The name takes no number, so that a new side stream renames no store or topic.
         String name =
                 operator.name() + "-" + side.name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -272,7 +276,7 @@ public final class TopologyGraph {
         PlanNode node = known != null && known.step() instanceof Step.SideStream
                 ? known
                 : add(name, new Step.SideStream(side), operator);
-        return new StreamStage<>(this, node, keySerde, valueSerde, false);
+        return new StreamStage<>(this, node, keySerde, valueSerde, keyChanged);
     }
 
     private record Repartitioning(String topic, PlanNode parent, Repartition options) {}

@@ -51,8 +51,8 @@ abstract class WindowedAggregates<K, V> implements WindowedKStream<K, V> {
         if (aggregate == null) {
             lateReaders.add(reader);
         } else {
-            reader.accept(
-                    group.graph.sideStream(aggregate, Side.LATE, group.grouped.keySerde(), group.grouped.valueSerde()));
+            reader.accept(group.graph.sideStream(
+                    aggregate, Side.LATE, group.grouped.keySerde(), group.grouped.valueSerde(), false));
         }
     }
 

@@ -70,6 +70,28 @@ class GlobalTableOperatorTest {
     }
 
     @Test
+    void unmatched_records_whose_key_has_changed_are_repartitioned_for_an_aggregate() {
+        builder.stream("orders", Consumed.with(TEXT, TEXT))
+                .selectKey((order, id) -> id)
+                .join(
+                        builder.globalTable("products", Consumed.with(TEXT, TEXT)),
+                        (key, id) -> id,
+                        (id, product) -> product)
+                .onUnmatched(unmatched -> unmatched
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .mapValues(count -> "" + count)
+                        .to("missing", Produced.with(TEXT, TEXT)));
+        try (var driver = new TopologyDriver(builder.build(), Map.of(), 4)) {
+            List.of("a", "b", "c", "d", "e", "f")
+                    .forEach(order -> in(driver, "orders").pipeInput(order, "tea"));
+
+            assertThat(out(driver, "missing")).isEqualTo(Map.of("tea", "6"));
+        }
+    }
+
+    @Test
     void the_deserializer_receives_the_headers_of_a_row() {
         Deserializer<String> withUnit = new StringDeserializer() {
             @Override

@@ -4,6 +4,7 @@ import static dev.millrace.streams.operator.table.TableFixture.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
@@ -13,6 +14,7 @@ import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.operator.table.TableFixture;
 import dev.millrace.streams.serde.WindowedSerde;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.Test;
 class TableKeysTest {
 
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f");
+
+    private static final JoinWindows NEAR = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(10));
 
     @AutoClose
     private final TableFixture test = new TableFixture();
@@ -69,6 +73,27 @@ class TableKeysTest {
                 test.table("queries").join(counts, TableKeysTest::inFirstWindow, (query, count) -> count),
                 "visits",
                 "queries");
+    }
+
+    @Test
+    void the_stream_of_the_aggregates_meets_a_stream_with_windowed_keys_on_its_right() {
+        assertAllMatch(
+                counts.toStream().join(queries(), (count, query) -> count, NEAR).toTable(), "visits", "queries");
+    }
+
+    @Test
+    void the_stream_of_the_aggregates_meets_a_stream_with_windowed_keys_on_its_left() {
+        assertAllMatch(
+                queries().join(counts.toStream(), (query, count) -> count, NEAR).toTable(), "visits", "queries");
+    }
+
+    @Test
+    void ranks_that_are_joined_by_a_foreign_key_meet_other_ranks() {
+        KTable<String, String> queries = test.table("queries");
+        var named = counts.topN(1, (key, count) -> key.key(), Comparator.<Long>reverseOrder())
+                .join(queries, ranked -> ranked.key().key(), (ranked, query) -> ranked.value());
+        var others = queries.topN(1, (key, query) -> key, Comparator.<String>naturalOrder());
+        assertAllMatch(named.join(others, (count, other) -> count), "queries", "visits");
     }
 
     private void assertAllMatch(KTable<?, Long> joined, String firstTopic, String secondTopic) {
