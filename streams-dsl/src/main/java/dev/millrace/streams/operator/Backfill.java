@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator;
 
+import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.plan.BackfillMark;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -14,6 +16,7 @@ public final class Backfill {
     private static final int KEYS_PER_STEP = 10_000;
 
     private final Queue<KeyScan> scans = new ArrayDeque<>();
+    private final String operator;
     private final OperatorContext context;
     private final TableLookup rows;
     private final CommittedLong sentForVersion;
@@ -23,6 +26,7 @@ public final class Backfill {
     /** Creates the backfill of an operator from its first parent. */
     public Backfill(OperatorSetup setup, BackfillMark mark, BiConsumer<Object, TableLookup.Found> receiver) {
         TableOperator table = setup.parentTable(0);
+        this.operator = setup.name();
         this.context = setup.context();
         this.rows = table.lookup();
         this.sentForVersion = setup.committedLong(mark.store(), BackfillMark.TAG, 0);
@@ -57,9 +61,16 @@ public final class Backfill {
     }
 
     private void send(Object key) {
-        TableLookup.Found row = rows.find(key);
-        if (row != null) {
-            receiver.accept(key, row);
+        TableLookup.Found row = null;
+        try {
+            row = rows.find(key);
+            if (row != null) {
+                receiver.accept(key, row);
+            }
+        } catch (RecordFailedException | DeliveryException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            context.processingFailed(operator, key, row == null ? null : row.value(), e);
         }
     }
 }

@@ -20,6 +20,10 @@ public sealed interface ForeignKeyStep extends Step {
 
     /** Sends responses. Its parents are the topic of the requests and the right table. */
     record Respond(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {
+
+        /** Names the committed number of requests that a task has sent to itself and has yet to process. */
+        public static final char DEFERRED_TAG = '+';
+
         @Override
         public List<StoreSpec> stores() {
             return List.of(subscriptions);

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * The ways of records between the topics that an application reads, by their names on the broker. Sub-topologies may form loops, as in a
- * foreign-key join, but their topics do not. A topic of the program that feeds itself counts as input from outside.
+ * foreign-key join, but their topics do not. A topic of the program that feeds itself counts as input from outside, and
+ * {@linkplain Side#DEFERRED deferred work} counts as part of the record that has caused it.
  *
  * @param feeds has each topic after those upstream of it
  * @param holders the operators that hold results back
@@ -43,7 +44,7 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
         for (SubTopology sub : subs) {
             feedsOf(sub, topics).forEach((node, feed) -> {
                 holders.addAll(feed.holders());
-                if (node.step() instanceof Step.Sink sink) {
+                if (node.step() instanceof Step.Sink sink && !writesDeferredWork(node)) {
                     direct.computeIfPresent(topics.physical(sink.topic()), (topic, known) -> known.with(feed));
                 }
             });
@@ -59,6 +60,10 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
                         topic -> acyclic.upstreamOf(Set.of(topic)).size()))
                 .forEach(topic -> ordered.put(topic, direct.get(topic)));
         return new TopicFlow(Collections.unmodifiableMap(ordered), Set.copyOf(holders));
+    }
+
+    private static boolean writesDeferredWork(PlanNode sink) {
+        return sink.parents().get(0).step() instanceof Step.SideStream stream && stream.side() == Side.DEFERRED;
     }
 
     /** Returns the feed of each node's results. */

@@ -2,6 +2,7 @@ package dev.millrace.streams.process;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.TopicFlow;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides as of which time each input partition of an application is caught up: all input that existed then has been processed and committed
@@ -67,14 +69,23 @@ public final class CatchUp {
                     .reduce(Math.min(nowMs, earliest(feed.topics(), partitions, this::asOfMs)), Math::min);
             for (TopicPartition partition : partitions.getOrDefault(topic, List.of())) {
                 OffsetAndMetadata offset = committed.get(partition);
-                advance(
-                        partition,
-                        offset == null ? 0 : offset.offset(),
-                        new Target(fedMs, requireNonNull(ends.get(partition))));
+                if (!hasDeferredWork(offset)) {
+                    advance(
+                            partition,
+                            offset == null ? 0 : offset.offset(),
+                            new Target(fedMs, requireNonNull(ends.get(partition))));
+                }
             }
         });
         overallMs =
                 marksMs.values().stream().reduce(earliest(flow.feeds().keySet(), partitions, this::asOfMs), Math::min);
+    }
+
+    /** Returns whether the task has yet to send some results of the records before its offsets. */
+    private static boolean hasDeferredWork(@Nullable OffsetAndMetadata committed) {
+        return OffsetMetadata.numbers(committed).entrySet().stream()
+                .anyMatch(number ->
+                        number.getKey().indexOf(ForeignKeyStep.Respond.DEFERRED_TAG) >= 0 && number.getValue() > 0);
     }
 
     private void advance(TopicPartition partition, long committed, Target latest) {

@@ -8,6 +8,7 @@ import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Repartitioned;
+import dev.millrace.streams.process.CatchUp;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class InputPlanTest {
@@ -86,6 +88,22 @@ class InputPlanTest {
 
         assertThat(rules).containsOnlyKeys("app-placed-repartition");
         assertThat(topology.tableTopics()).containsExactly("customers", "regions");
+    }
+
+    @Test
+    void tables_that_are_joined_by_a_foreign_key_are_loaded_when_their_topics_have_no_lag() {
+        var builder = new StreamsBuilder();
+        orders(builder)
+                .join(regionsOfCustomers(builder), (order, region) -> region)
+                .to("out");
+        TopicFlow tables =
+                new InternalTopics("app", builder.build().plan()).inputPlan().tables();
+        var ends = new HashMap<TopicPartition, Long>();
+        tables.feeds().keySet().forEach(topic -> ends.put(new TopicPartition(topic, 0), 0L));
+
+        var loading = new CatchUp(tables);
+        loading.onOffsets(100, Map.of(), ends);
+        assertThat(loading.overallMs()).isEqualTo(100);
     }
 
     @Test

@@ -4,6 +4,8 @@ import static dev.millrace.streams.process.CatchUp.END;
 import static dev.millrace.streams.process.CatchUp.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.streams.operator.CommittedLong;
+import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.TopicFlow;
 import dev.millrace.streams.plan.TopicFlow.Feed;
 import dev.millrace.streams.plan.TopicFlow.Holder;
@@ -96,6 +98,18 @@ class CatchUpTest {
         at(QUIET, 3, 3);
         assertThat(quietAsOf(catchUp, END)).isEqualTo(END);
         assertThat(catchUp.overallMs()).isEqualTo(END);
+    }
+
+    @Test
+    void time_stands_still_below_a_task_with_deferred_work() {
+        CatchUp catchUp = twoLevels(Set.of());
+        var numbers = new CommittedNumbers(List.of());
+        CommittedLong deferred = numbers.open("subscriptions", ForeignKeyStep.Respond.DEFERRED_TAG, 1);
+        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
+        assertThat(quietAsOf(catchUp, 100)).isEqualTo(UNKNOWN);
+        deferred.set(0);
+        committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
+        assertThat(quietAsOf(catchUp, 200)).isEqualTo(200);
     }
 
     /** Records, which are their times of arrival, move through three topics in random steps, also between the requests of a check. */

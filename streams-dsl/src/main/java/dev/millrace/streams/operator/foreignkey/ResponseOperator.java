@@ -2,6 +2,7 @@ package dev.millrace.streams.operator.foreignkey;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.SideOutput;
@@ -22,6 +23,7 @@ final class ResponseOperator extends Operator {
     private final Subscriptions subscriptions;
     private final TableLookup rightRows;
     private final SideOutput deferred;
+    private final CommittedLong deferredCount;
     private final Operator rightChanges;
 
     ResponseOperator(OperatorSetup setup, ForeignKeyStep.Respond step) {
@@ -29,6 +31,7 @@ final class ResponseOperator extends Operator {
         this.format = new JoinFormat(setup, step.join());
         this.subscriptions = setup.openStore(step.subscriptions(), Subscriptions::new);
         this.deferred = setup.sideOutput(Side.DEFERRED);
+        this.deferredCount = setup.committedLong(step.subscriptions(), ForeignKeyStep.Respond.DEFERRED_TAG, 0);
         TableOperator right = setup.parentTable(1);
         right.sendOldValues(true); // A filter upstream then sends no needless deletions.
         this.rightRows = right.sentRows();
@@ -50,6 +53,7 @@ final class ResponseOperator extends Operator {
         Request request = Request.of((byte[]) value);
         Bytes foreignKey = key == null ? null : Bytes.wrap((byte[]) key);
         if (request.reply() == Reply.UPDATE) {
+            deferredCount.set(Math.max(0, deferredCount.get() - 1)); // With at-least-once, a request may come twice.
             TableLookup.Found row = rightRow(foreignKey);
             publish(requireNonNull(foreignKey), row == null ? null : row.value(), request.rowKey(), timestampMs);
             return;
@@ -85,6 +89,7 @@ final class ResponseOperator extends Operator {
                 (rowKey, partition) ->
                         forward(rowKey, new Response(partition, Reply.UPDATE, 0, foreignKey, bytes), timestampMs));
         if (next != null) {
+            deferredCount.set(deferredCount.get() + 1);
             deferred.process(foreignKey.get(), Request.forUpdatesFrom(next), timestampMs);
         }
     }

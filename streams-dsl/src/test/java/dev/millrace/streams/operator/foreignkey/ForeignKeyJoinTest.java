@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TableJoined;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
@@ -13,6 +14,7 @@ import dev.millrace.streams.operator.table.TableFixture;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -180,5 +182,40 @@ class ForeignKeyJoinTest {
         driver.restartWith(next.topologyOf(joined(next, false)));
         test.put("customers", "ada", "FR");
         assertThat(test.changes()).containsExactly("1=ada:tea+FR");
+    }
+
+    @Test
+    void the_end_of_the_input_reaches_the_operators_after_the_join() {
+        TopologyDriver driver = test.start(
+                joined(test, false)
+                        .suppress(Suppressed.untilTimeLimit(Duration.ofHours(1), Suppressed.BufferConfig.unbounded())),
+                3);
+        driver.commitWhenTold();
+        int orders = ResponseOperator.UPDATES_PER_STEP_MAX + 1;
+        IntStream.range(0, orders).forEach(order -> test.put("orders", "order" + order, "ada:tea"));
+        assertThat(test.changes()).isEmpty();
+        test.put("customers", "ada", "UK");
+
+        driver.endInput();
+        assertThat(test.changes().size()).isEqualTo(orders);
+    }
+
+    @Test
+    void an_existing_row_that_fails_in_an_added_join_is_left_out_if_the_policy_continues() {
+        test.builder.table("customers", Consumed.with(TEXT, TEXT), Materialized.as("customers"));
+        TopologyDriver driver =
+                test.start(test.table("orders"), 1, Map.of("processing.exception.handler", "log-and-continue"));
+        test.put("customers", "ada", "UK");
+        test.put("orders", "1", "no colon");
+        test.put("orders", "2", "ada:tea");
+        test.skipChanges();
+
+        var next = new TableFixture();
+        KTable<String, String> customers =
+                next.builder.table("customers", Consumed.with(TEXT, TEXT), Materialized.as("customers"));
+        driver.restartWith(next.topologyOf(
+                next.table("orders").join(customers, ForeignKeyJoinTest::customerOf, ForeignKeyJoinTest::pair)));
+        assertThat(test.changes()).containsExactly("2=ada:tea+UK");
+        assertThat(driver.counters().failed.sum()).isOne();
     }
 }

@@ -29,7 +29,11 @@ public final class TableFixture implements AutoCloseable {
 
     /** Writes the changes of the table as text, and starts a driver. */
     public TopologyDriver start(KTable<?, ?> result, int partitions) {
-        driver = new TopologyDriver(topologyOf(result), Map.of(), partitions);
+        return start(result, partitions, Map.of());
+    }
+
+    public TopologyDriver start(KTable<?, ?> result, int partitions, Map<String, ?> settings) {
+        driver = new TopologyDriver(topologyOf(result), settings, partitions);
         output = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer());
         return driver;
     }
