@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Owns the timers of one processor, and fires those of each kind of time in the order of their times. */
 final class TimerService {
 
+    /** The longest time for the timers on the wall clock in one step. After a long pause, all of them are due. */
+    private static final long FIRING_MS_MAX = 100;
+
     private final String operator;
     private final OperatorContext context;
     /** Runs a callback of the program, and handles its failure. */
@@ -86,7 +89,8 @@ final class TimerService {
 
     void fireOnWallClock() {
         if (!onWallClock.isEmpty()) {
-            fire(onWallClock, context.wallClockMs(), () -> false);
+            long nowMs = context.wallClockMs();
+            fire(onWallClock, nowMs, () -> context.wallClockMs() - nowMs >= FIRING_MS_MAX);
         }
     }
 

@@ -98,6 +98,27 @@ class StreamJoinOperatorTest {
     }
 
     @Test
+    void a_wrong_timestamp_before_idle_and_ended_input_makes_no_record_late() {
+        builder.limitClockJump(Duration.ofMillis(5));
+        builder.closeWindowsWhenIdle(Duration.ofMillis(20));
+        writeAll(orders.join(payments, StreamJoinOperatorTest::both, WITHIN_10_MS));
+
+        try (var test = new TextDriver(builder)) {
+            test.pipe("payments", "a", "stray", 1);
+            test.pipe("orders", "b", "wrong", 4_000_000_000_000L);
+            test.driver.advanceWallClockTime(Duration.ofDays(1));
+            test.driver.endInput();
+            test.driver.crash();
+            test.pipe("orders", "c", "paid", 2);
+            test.pipe("payments", "c", "cash", 3);
+
+            assertThat(test.lines("unmatched")).containsExactly("a=stray@1", "b=wrong@4000000000000");
+            assertThat(test.lines("out")).containsExactly("c=paid+cash@3");
+            assertThat(test.lines("late")).isEmpty();
+        }
+    }
+
+    @Test
     void a_stream_with_a_changed_key_meets_its_partners_without_any_serde() {
         record Order(long amount) {}
         write(

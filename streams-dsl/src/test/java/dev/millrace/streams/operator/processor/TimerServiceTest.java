@@ -7,18 +7,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Timers;
 import dev.millrace.streams.operator.TextDriver;
+import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.TopologyPlan;
+import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.Defaults;
+import dev.millrace.streams.process.FailurePolicy;
+import dev.millrace.streams.process.FailureResponse;
+import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.processor.FixedKeyProcessor;
 import dev.millrace.streams.processor.FixedKeyProcessorContext;
 import dev.millrace.streams.processor.FixedKeyRecord;
 import dev.millrace.streams.processor.TimerStore;
+import dev.millrace.streams.state.GlobalStore;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +115,68 @@ class TimerServiceTest {
 
             assertThat(test.lines("out")).endsWith("again=fired@10", "again=fired@20", "b=fired@25");
         }
+    }
+
+    @Test
+    void a_timer_far_in_the_future_does_not_move_the_time_of_the_next_run() {
+        try (var test = start(Timers.onEventTime("alarms"), Map.of())) {
+            test.pipe("in", "wrong", "4000000000000", 0);
+            test.driver.endInput();
+            test.driver.crash();
+            test.pipe("in", "a", "20", 1);
+            test.pipe("in", "a", null, 2);
+
+            assertThat(test.lines("out")).endsWith("wrong=fired@4000000000000", "a=20@1", "a=null@2");
+        }
+    }
+
+    @Test
+    void many_timers_on_the_wall_clock_fire_in_several_steps() {
+        var fired = new ArrayList<String>();
+        read(builder, "in")
+                .processValues(Alarms::new, Timers.onWallClock("alarms"))
+                .filter((key, value) -> value.equals("fired"))
+                .foreach((key, value) -> fired.add(key));
+        TopologyPlan plan = builder.build().plan();
+        var policy = new FailurePolicy(FailureResponse.FAIL, FailureResponse.FAIL, FailureResponse.FAIL, null);
+        InstantSource slowCallbacks = () -> Instant.ofEpochMilli(60L * fired.size());
+        var blueprint = new TaskBlueprint(
+                new InternalTopics("app", plan),
+                Defaults.NONE,
+                policy,
+                0,
+                new Counters(),
+                slowCallbacks,
+                GlobalStore::inMemory);
+        var input = new TopicPartition("in", 0);
+        var task = new StreamTask(
+                new TaskId(0, 0),
+                plan.subTopology(0),
+                blueprint,
+                (topic, partition, key, value, timestampMs, headers) -> {},
+                Map.of(input, -1L));
+        task.graph().start();
+        for (String key : List.of("a", "b", "c")) {
+            task.add(
+                    input,
+                    List.of(new ConsumerRecord<>(
+                            "in",
+                            0,
+                            key.charAt(0),
+                            0,
+                            TimestampType.CREATE_TIME,
+                            1,
+                            1,
+                            Utils.utf8(key),
+                            Utils.utf8("0"),
+                            new RecordHeaders(),
+                            Optional.empty())));
+        }
+
+        task.step(0, 10, InputLag.NONE);
+        assertThat(fired).containsExactly("a", "b");
+        task.step(0, 10, InputLag.NONE);
+        assertThat(fired).containsExactly("a", "b", "c");
     }
 
     @Test
