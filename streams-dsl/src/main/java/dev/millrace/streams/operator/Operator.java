@@ -61,7 +61,7 @@ public abstract class Operator {
         return true;
     }
 
-    /** Deletes expired state. Called when all operators of the task are flushed, so it must not forward a record. */
+    /** Deletes expired state. Called when all operators of the task are flushed, and with at-least-once committed, so it must not forward a record. */
     public void expire() {}
 
     /** Releases resources, and drops uncommitted work. */

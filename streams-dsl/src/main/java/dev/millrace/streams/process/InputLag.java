@@ -25,9 +25,4 @@ public interface InputLag {
     default boolean tablesLoading() {
         return false;
     }
-
-    /** Returns whether the effects of uncommitted records outlive a crash in part, as with at-least-once. */
-    default boolean isAtLeastOnce() {
-        return false;
-    }
 }

@@ -238,11 +238,8 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public <S extends RestorableStore> S openStore(StoreSpec spec, Function<StoreSetup, S> factory) {
         String changelog = topics.changelog(spec);
-        int partition = context.taskId.partition();
-        ChangelogWriter writer = spec.logged()
-                ? (key, value, timestampMs) ->
-                        context.collector.send(changelog, partition, key, value, timestampMs, null)
-                : ChangelogWriter.NONE;
+        ChangelogWriter writer =
+                spec.logged() ? context.changes.writer(changelog, earlier.size()) : ChangelogWriter.NONE;
         S store = factory.apply(new StoreSetup(spec, serdes(spec), changelog, writer, tables));
         storesByName.put(spec.name(), store);
         if (spec.logged()) {

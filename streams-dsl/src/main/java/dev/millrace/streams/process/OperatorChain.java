@@ -63,8 +63,16 @@ final class OperatorChain implements TaskGraph {
         return lastRecordMs;
     }
 
-    void setMayReplay(boolean mayReplay) {
-        context.mayBeReplay = mayReplay;
+    boolean mayBeReplaying() {
+        return context.mayBeReplay;
+    }
+
+    void onCaughtUp() {
+        context.mayBeReplay = false;
+    }
+
+    HeldChanges changes() {
+        return context.changes;
     }
 
     /** Returns the stores of one value per key and window. */
@@ -167,9 +175,16 @@ final class OperatorChain implements TaskGraph {
                 return false;
             }
         }
-        operators.forEach(Operator::expire);
+        if (!context.collector.isAtLeastOnce()) {
+            expire();
+        }
         context.commitRequested = false;
         return true;
+    }
+
+    /** Deletes expired state. With at-least-once, that has to wait until the clocks are committed. */
+    void expire() {
+        operators.forEach(Operator::expire);
     }
 
     @Override

@@ -45,6 +45,11 @@ public interface RecordCollector {
                 record.headers());
     }
 
+    /** Returns whether records that were sent after the last commit outlive a crash in part. Tasks then need an {@link OrderedCommit}. */
+    default boolean isAtLeastOnce() {
+        return false;
+    }
+
     /** Returns the number of a topic's partitions, for operators with a partitioner of their own. */
     default int partitionCount(String topic) {
         return 1;

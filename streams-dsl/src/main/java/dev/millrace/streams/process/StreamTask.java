@@ -31,7 +31,6 @@ public final class StreamTask {
     private final Counters counters;
     private final InputMerge merge;
     private final Map<TopicPartition, InputQueue> byPartition = new HashMap<>();
-    private boolean hasCaughtUp;
 
     /**
      * Creates a task at its committed state.
@@ -125,10 +124,11 @@ public final class StreamTask {
      * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records or open calls
      */
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
-        if (!hasCaughtUp && lag.isAtLeastOnce() && graph instanceof OperatorChain chain) {
-            hasCaughtUp =
-                    byPartition.values().stream().allMatch(queue -> queue.size() == 0 && !lag.hasMore(queue.partition));
-            chain.setMayReplay(!hasCaughtUp);
+        if (graph instanceof OperatorChain chain
+                && chain.mayBeReplaying()
+                && byPartition.values().stream()
+                        .allMatch(queue -> queue.size() == 0 && !lag.hasMore(queue.partition))) {
+            chain.onCaughtUp();
         }
         graph.beforeStep();
         int processed = 0;

@@ -32,6 +32,7 @@ final class TaskContext implements OperatorContext {
 
     final TaskId taskId;
     final RecordCollector collector;
+    final HeldChanges changes;
     final Counters counters;
     final DropReport drops = new DropReport();
     private final FailurePolicy policy;
@@ -50,6 +51,8 @@ final class TaskContext implements OperatorContext {
     TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
         this.taskId = taskId;
         this.collector = collector;
+        this.changes = new HeldChanges(collector, taskId.partition());
+        this.mayBeReplay = collector.isAtLeastOnce();
         this.policy = blueprint.failurePolicy();
         this.counters = blueprint.counters();
         this.wallClock = blueprint.wallClock();

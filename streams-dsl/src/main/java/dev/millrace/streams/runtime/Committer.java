@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.process.Clock;
+import dev.millrace.streams.process.OrderedCommit;
 import dev.millrace.streams.process.StreamTask;
 import java.util.HashMap;
 import java.util.Map;
@@ -86,6 +87,7 @@ final class Committer {
         boolean requested = wanted.getAndSet(false)
                 || flushing
                 || tables.memoryIsUsedUp()
+                || new OrderedCommit(tasks.runningTasks()).isUrgent()
                 || tasks.runningTasks().stream().anyMatch(task -> task.graph().commitRequested());
         if (!requested && untilDueMs() > 0) {
             return;
@@ -146,20 +148,17 @@ final class Committer {
                     new IllegalStateException("More than " + flushMsMax + " ms were needed"));
         }
         tables.requireIntact();
-        Map<TopicPartition, OffsetAndMetadata> offsets = progress(false);
-        if (offsets.isEmpty() && open.hasUncommitted()) {
-            // Output of a timer. Only with offsets does the broker refuse the commit of a thread that has lost its
-            // tasks.
-            offsets = progress(true);
-        }
-        if (offsets.isEmpty() && !open.hasUncommitted()) {
+        var ordered = new OrderedCommit(tasks.runningTasks());
+        Map<TopicPartition, OffsetAndMetadata> moved = progress(false);
+        if (moved.isEmpty() && !open.hasUncommitted() && !ordered.hasChanges()) {
             return;
         }
+        // A timer moves no offset, but only with offsets does the broker refuse a thread that has lost its tasks.
+        Map<TopicPartition, OffsetAndMetadata> offsets = moved.isEmpty() ? progress(true) : moved;
         if (engine.settings.exactlyOnce()) {
             open.commitTransaction(offsets, consumer.groupMetadata());
         } else {
-            open.flush();
-            consumer.commitSync(offsets);
+            ordered.run(open::flush, () -> consumer.commitSync(offsets));
         }
         for (TaskSlot slot : tasks.running()) {
             for (TopicPartition partition : slot.partitions) {

@@ -12,7 +12,6 @@ final class ConsumerLag implements InputLag {
 
     private final Consumer<?, ?> consumer;
     private final boolean waits;
-    private final boolean atLeastOnce;
     private final long idleMsMax;
     private final int bufferedMax;
     private final Map<TopicPartition, Boolean> answers = new HashMap<>();
@@ -21,7 +20,6 @@ final class ConsumerLag implements InputLag {
     ConsumerLag(Consumer<?, ?> consumer, Settings settings) {
         this.consumer = consumer;
         this.waits = settings.waitsForSlowInput();
-        this.atLeastOnce = !settings.exactlyOnce();
         this.idleMsMax = settings.taskIdleMsMax();
         this.bufferedMax = settings.bufferedRecordsPerPartition();
     }
@@ -52,10 +50,5 @@ final class ConsumerLag implements InputLag {
     @Override
     public boolean tablesLoading() {
         return tablesLoading;
-    }
-
-    @Override
-    public boolean isAtLeastOnce() {
-        return atLeastOnce;
     }
 }

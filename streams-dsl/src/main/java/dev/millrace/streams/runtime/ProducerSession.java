@@ -152,6 +152,11 @@ final class ProducerSession implements RecordCollector, Callback {
         }
     }
 
+    @Override
+    public boolean isAtLeastOnce() {
+        return !exactlyOnce;
+    }
+
     /** Returns whether a commit would publish anything. */
     boolean hasUncommitted() {
         return sent;

@@ -43,7 +43,6 @@ final class JoinSide {
     private final long storedMs;
 
     private final CommittedLong newestMs;
-    private long expiringBeforeMs;
 
     JoinSide(OperatorSetup setup, JoinStep.WithStream step, boolean isLeft) {
         JoinWindows windows = step.windows();
@@ -119,11 +118,10 @@ final class JoinSide {
         return records.get(Arrays.copyOf(id, id.length - ID_SUFFIX_BYTES), closed.timeMs(), sequence);
     }
 
-    /** Deletes the records that had expired at the previous commit. At-least-once may replay the input from there, and needs its partners. */
+    /** Deletes the records that have expired and don't wait. */
     void expire() {
-        records.expireBefore(expiringBeforeMs);
         Deadline first = waiting.first();
-        expiringBeforeMs = Math.min(newestMs.get() - storedMs, first == null ? Long.MAX_VALUE : first.timeMs());
+        records.expireBefore(Math.min(newestMs.get() - storedMs, first == null ? Long.MAX_VALUE : first.timeMs()));
     }
 
     private static byte[] idOf(TimedRow row) {

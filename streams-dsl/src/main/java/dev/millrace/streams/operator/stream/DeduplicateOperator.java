@@ -8,7 +8,6 @@ import dev.millrace.streams.state.DeadlineStore;
 import dev.millrace.streams.state.DeadlineStore.Deadline;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,37 +21,6 @@ final class DeduplicateOperator extends Operator {
     private final long withinMs;
     private final DeadlineStore forwarded;
     private final EventClock clock;
-    private long startedAtMs;
-
-    /**
-     * A forwarded record. With at-least-once, the changelog may have it although its output was lost. Its position and the start time of the task
-     * then show that it is being replayed, and is not its own duplicate.
-     */
-    private record Original(long timestampMs, int topicHash, long offset, long startedAtMs) {
-
-        static final int BYTES = 3 * Long.BYTES + Integer.BYTES;
-        static final long NO_OFFSET = -1;
-
-        static Original read(ByteBuffer in) {
-            return new Original(in.getLong(), in.getInt(), in.getLong(), in.getLong());
-        }
-
-        byte[] bytes() {
-            return ByteBuffer.allocate(BYTES)
-                    .putLong(timestampMs)
-                    .putInt(topicHash)
-                    .putLong(offset)
-                    .putLong(startedAtMs)
-                    .array();
-        }
-
-        boolean isReplayedAs(Original other) {
-            return offset != NO_OFFSET
-                    && offset == other.offset
-                    && topicHash == other.topicHash
-                    && startedAtMs != other.startedAtMs;
-        }
-    }
 
     DeduplicateOperator(OperatorSetup setup, StreamStep.Deduplicate step) {
         super(setup);
@@ -62,18 +30,8 @@ final class DeduplicateOperator extends Operator {
     }
 
     @Override
-    public void start() {
-        startedAtMs = context.wallClockMs();
-    }
-
-    @Override
     public void process(@Nullable Object key, @Nullable Object value, long timestampMs) {
         clock.observe(timestampMs);
-        for (Deadline first = forwarded.first();
-                first != null && first.timeMs() < clock.timeMs();
-                first = forwarded.first()) {
-            forwarded.remove(first.key(), timestampMs);
-        }
         if (key == null || admit(forwarded.keyBytes(key), timestampMs)) {
             forward(key, value, timestampMs);
         }
@@ -85,31 +43,39 @@ final class DeduplicateOperator extends Operator {
         return true;
     }
 
+    @Override
+    public void expire() {
+        for (Deadline first = forwarded.first();
+                first != null && first.timeMs() < clock.timeMs();
+                first = forwarded.first()) {
+            forwarded.remove(first.key(), clock.timeMs());
+        }
+        forwarded.flush();
+    }
+
     /** Stores the record and returns true, unless it is a duplicate. */
     private boolean admit(byte[] key, long timestampMs) {
-        ConsumerRecord<?, ?> input = context.origin().record();
-        Original record = input == null
-                ? new Original(timestampMs, 0, Original.NO_OFFSET, startedAtMs)
-                : new Original(timestampMs, input.topic().hashCode(), input.offset(), startedAtMs);
         long slot = timestampMs / (withinMs + 1);
-        if (hasOriginal(key, slot, record)
-                || hasOriginal(key, slot - 1, record)
-                || hasOriginal(key, slot + 1, record)) {
+        if (hasOriginal(key, slot, timestampMs)
+                || hasOriginal(key, slot - 1, timestampMs)
+                || hasOriginal(key, slot + 1, timestampMs)) {
             return false;
         }
         long arrivalMs = Math.max(timestampMs, clock.timeMs());
         long deadlineMs = arrivalMs + Math.min(2 * withinMs, Long.MAX_VALUE - arrivalMs);
-        forwarded.put(slotKey(key, slot), deadlineMs, record.bytes(), timestampMs);
+        forwarded.put(
+                slotKey(key, slot),
+                deadlineMs,
+                ByteBuffer.allocate(Long.BYTES).putLong(timestampMs).array(),
+                timestampMs);
         return true;
     }
 
-    private boolean hasOriginal(byte[] key, long slot, Original record) {
+    private boolean hasOriginal(byte[] key, long slot, long timestampMs) {
         DeadlineStore.Entry entry = forwarded.get(slotKey(key, slot));
-        if (entry == null) {
-            return false;
-        }
-        Original stored = Original.read(entry.payload());
-        return Math.abs(stored.timestampMs() - record.timestampMs()) <= withinMs && !stored.isReplayedAs(record);
+        return entry != null
+                && entry.deadlineMs() >= clock.timeMs()
+                && Math.abs(entry.payload().getLong() - timestampMs) <= withinMs;
     }
 
     private static byte[] slotKey(byte[] key, long slot) {

@@ -143,7 +143,7 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
 
     @Override
     public final void expire() {
-        store.expireBefore(firstNeededMs(clock.expiryTimeMs()));
+        store.expireBefore(firstNeededMs(clock.closeTimeMs()));
     }
 
     /** Returns the earliest time of a row that records still need at a close time. */

@@ -104,7 +104,9 @@ final class SlidingAggregateOperator extends SegmentedAggregate {
             covering.forEach(this::update);
             TimedRow left = coveringAt(timeMs - sizeMs);
             if (left != null && left.timestampMs() == timeMs) {
-                return; // A record of the same time has created the windows.
+                // A record of the same time has created the windows. At-least-once may have lost the last of them.
+                maybeCreateRightWindow();
+                return;
             }
             TimedRow neighbour = preceding != null ? preceding : left;
             long previousMs = neighbour == null ? NO_RECORD : neighbour.timestampMs();

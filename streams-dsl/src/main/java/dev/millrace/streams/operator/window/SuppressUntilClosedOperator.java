@@ -36,7 +36,6 @@ final class SuppressUntilClosedOperator extends TableOperator {
     private final FinalResults finals;
     private final long closingDelayMs;
     private final boolean waitsForFlush;
-    private long committedUntilMs = Long.MIN_VALUE;
 
     SuppressUntilClosedOperator(OperatorSetup setup, WindowStep.SuppressUntilClosed step) {
         super(setup);
@@ -142,11 +141,9 @@ final class SuppressUntilClosedOperator extends TableOperator {
         }
     }
 
-    /** Keeps sent rows for one more commit, for the reason that {@link WindowClock#expiryTimeMs} gives. */
     @Override
     public void expire() {
-        buffer.expireBefore(committedUntilMs);
-        committedUntilMs = finals.sentUntilMs();
+        buffer.expireBefore(finals.sentUntilMs());
     }
 
     @Override

@@ -89,7 +89,7 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
     /** A table that is looked up keeps its windows until the next one begins after their grace period, as in Kafka Streams. */
     @Override
     public void expire() {
-        long expiryMs = clock.expiryTimeMs();
+        long expiryMs = clock.closeTimeMs();
         if (lookedUp) {
             expiryMs = Math.min(
                     expiryMs, Math.max(0, windows.latestStart(Math.max(0, clock.timeMs()))) - windows.graceMs());

@@ -24,8 +24,6 @@ final class WindowClock {
     /** Null unless results are held back, by the aggregate or downstream. */
     private @Nullable FinalResults finals;
 
-    private long committedCloseTimeMs = Long.MIN_VALUE;
-
     WindowClock(OperatorSetup setup, WindowStep.Aggregate step, WindowRows rows) {
         this.windowing = step.windowing();
         this.finalOnly = step.finalOnly();
@@ -103,16 +101,6 @@ final class WindowClock {
     /** Returns whether a window's row is part of the table: at once, or from its final result on. */
     boolean isPublished(long closingMs) {
         return !finalOnly || requireNonNull(finals).isSent(closingMs);
-    }
-
-    /**
-     * Returns the close time up to which rows may be deleted before this commit. Rows of final results stay until the next one: without a
-     * transaction, a tombstone could else outlast a crash that loses the result.
-     */
-    long expiryTimeMs() {
-        long previousMs = committedCloseTimeMs;
-        committedCloseTimeMs = closeTimeMs();
-        return finals == null ? committedCloseTimeMs : previousMs;
     }
 
     private void sendClosed() {

@@ -14,6 +14,8 @@ import dev.millrace.streams.process.Defaults;
 import dev.millrace.streams.process.FailurePolicy;
 import dev.millrace.streams.process.FailureResponse;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.OrderedCommit;
+import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.Serde;
@@ -32,26 +35,29 @@ import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
-/** With at-least-once, a crash can deliver the changelogs and lose the results. */
+/** With at-least-once, the stored ranks after a crash can differ from the delivered ones. */
 class TopNReplayTest {
 
     private static final Serde<String> TEXT = Serdes.String();
     private static final TopicPartition INPUT = new TopicPartition("app-best-repartition", 0);
 
-    private static final InputLag AT_LEAST_ONCE = new InputLag() {
+    private final Map<String, List<ConsumerRecord<byte[], byte[]>>> changelogs = new HashMap<>();
+    private final List<String> results = new ArrayList<>();
+
+    private final class Changelogs implements RecordCollector {
+
         @Override
-        public boolean hasMore(TopicPartition partition) {
-            return false;
+        public void send(String topic, int partition, byte[] key, byte[] value, long timestampMs, Headers headers) {
+            changelogs
+                    .computeIfAbsent(topic, first -> new ArrayList<>())
+                    .add(new ConsumerRecord<>(topic, 0, 0, key, value));
         }
 
         @Override
         public boolean isAtLeastOnce() {
             return true;
         }
-    };
-
-    private final Map<String, List<ConsumerRecord<byte[], byte[]>>> changelogs = new HashMap<>();
-    private final List<String> results = new ArrayList<>();
+    }
 
     @Test
     void a_replay_sends_ranks_that_the_store_already_has() {
@@ -81,9 +87,7 @@ class TopNReplayTest {
                 new TaskId(1, 0),
                 plan.subTopologies().get(1),
                 new TaskBlueprint(new InternalTopics("app", plan), Defaults.NONE, policy, 100, new Counters()),
-                (topic, partition, key, value, timestampMs, headers) -> changelogs
-                        .computeIfAbsent(topic, first -> new ArrayList<>())
-                        .add(new ConsumerRecord<>(topic, 0, 0, key, value)),
+                new Changelogs(),
                 Map.of(INPUT, EventClock.UNKNOWN));
         changelogs.forEach(
                 (topic, records) -> task.graph().changelogs().get(topic).restore(records));
@@ -93,8 +97,9 @@ class TopNReplayTest {
 
     private static void process(StreamTask task, List<ConsumerRecord<byte[], byte[]>> records) {
         task.add(INPUT, records);
-        task.step(0, Integer.MAX_VALUE, AT_LEAST_ONCE);
+        task.step(0, Integer.MAX_VALUE, InputLag.NONE);
         task.flush();
+        new OrderedCommit(List.of(task)).run(() -> {}, () -> {});
     }
 
     private static ConsumerRecord<byte[], byte[]> change(String key, String value) {

@@ -8,7 +8,6 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.operator.TextDriver;
-import dev.millrace.streams.testing.TestRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.BytesDeserializer;
 import org.junit.jupiter.api.Test;
 
@@ -77,32 +74,6 @@ class DeduplicateOperatorTest {
             }
 
             assertThat(test.lines("out")).containsExactly("x=x@1", "null=null@1", "null=null@1");
-        }
-    }
-
-    @Test
-    void a_record_that_is_replayed_over_its_own_changelog_passes_again() {
-        write(in.flatMapValues(value -> List.of(value, value)).deduplicate(TEN_MS, Grouped.as("seen")), "out");
-        var changelog = "test-seen-changelog";
-        List<TestRecord<byte[], byte[]>> logged;
-        try (var lost = new TextDriver(builder)) {
-            lost.pipe("in", "a", "first", 1);
-            logged = lost.driver
-                    .createOutputTopic(changelog, new ByteArrayDeserializer(), new ByteArrayDeserializer())
-                    .readRecordsToList();
-        }
-
-        try (var test = new TextDriver(builder)) {
-            logged.forEach(
-                    test.driver.createInputTopic(changelog, new ByteArraySerializer(), new ByteArraySerializer())
-                            ::pipeInput);
-            test.driver.advanceWallClockTime(TEN_MS);
-            test.driver.crash();
-            test.pipe("in", "a", "first", 1);
-            test.pipe("in", "a", "second", 1);
-
-            assertThat(logged).hasSize(1);
-            assertThat(test.lines("out")).containsExactly("a=first@1");
         }
     }
 
