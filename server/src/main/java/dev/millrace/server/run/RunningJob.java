@@ -79,6 +79,10 @@ final class RunningJob {
             lines.add(
                     "A join dropped unmatched records: check their keys, use leftJoin(), or read them with onUnmatched()");
         }
+        if (metrics.droppedInvalid() > 0) {
+            lines.add("Records without a key, a value or a valid time were dropped: "
+                    + "set the key with selectKey() or groupBy(), or filter them out");
+        }
         return lines;
     }
 

@@ -52,6 +52,9 @@ class StagedRunTest {
                     .toStream((window, count) -> window.key())
                     .mapValues(count -> "" + count)
                     .to(context.name() + "-sales");
+            orders.filter((id, order) -> context.name().equals("global"))
+                    .groupBy((id, order) -> (String) null)
+                    .count();
             return builder.build();
         }
     }
@@ -108,6 +111,7 @@ class StagedRunTest {
                 .contains("typed-sales=2000", "global-sales=2000")
                 .hasSize(2 + 2000);
         assertThat(out.toString())
-                .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records");
+                .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records")
+                .containsOnlyOnce("warning: Records without a key");
     }
 }
