@@ -27,10 +27,4 @@ public interface OperatorContext {
 
     /** Makes a commit due. */
     void requestCommit();
-
-    /**
-     * Returns whether an earlier task may have processed this record, with only some of its changes and results delivered. That is so with
-     * at-least-once, until the task has caught up with its input.
-     */
-    boolean mayBeReplay();
 }

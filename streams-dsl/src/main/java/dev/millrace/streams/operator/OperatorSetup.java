@@ -8,6 +8,7 @@ import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreSetup;
 import dev.millrace.streams.state.TaskStore;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -68,4 +69,10 @@ public interface OperatorSetup {
 
     /** Returns the task's stream time and punctuations. Only a task whose operators ask for them keeps them. */
     TaskTime taskTime();
+
+    /**
+     * Returns a check of whether an earlier task may have processed the current record, with only some of its changes and results delivered. That
+     * is so with at-least-once, until the task has caught up with its input. Only a task whose operators ask for the check looks up its lag.
+     */
+    BooleanSupplier replayCheck();
 }

@@ -290,6 +290,12 @@ final class NodeSetup implements OperatorSetup {
         return context.time;
     }
 
+    @Override
+    public BooleanSupplier replayCheck() {
+        context.mayBeReplay = context.collector.isAtLeastOnce();
+        return () -> context.mayBeReplay;
+    }
+
     private NodeSetup setupOf(PlanNode other) {
         return requireNonNull(earlier.get(other), () -> other + " does not come before " + node);
     }

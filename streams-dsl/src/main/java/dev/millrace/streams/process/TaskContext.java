@@ -45,14 +45,15 @@ final class TaskContext implements OperatorContext {
     @Nullable
     TaskTime time;
 
+    /** False in a task whose operators don't ask for it. */
     boolean mayBeReplay;
+
     boolean commitRequested;
 
     TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
         this.taskId = taskId;
         this.collector = collector;
         this.changes = new HeldChanges(collector, taskId.partition());
-        this.mayBeReplay = collector.isAtLeastOnce();
         this.policy = blueprint.failurePolicy();
         this.counters = blueprint.counters();
         this.wallClock = blueprint.wallClock();
@@ -90,11 +91,6 @@ final class TaskContext implements OperatorContext {
     public void setOrigin(Origin origin) {
         record = origin.record();
         headers = origin.headers();
-    }
-
-    @Override
-    public boolean mayBeReplay() {
-        return mayBeReplay;
     }
 
     @Override

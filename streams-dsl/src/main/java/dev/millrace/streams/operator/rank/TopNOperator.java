@@ -20,6 +20,7 @@ final class TopNOperator extends StoredTable {
     private final RankFormat format;
     private final GroupStore groups;
     private final int size;
+    private final BooleanSupplier mayBeReplay;
 
     /** The groups that have changed since they were ranked. */
     private final Map<Bytes, Changes> changed = new LinkedHashMap<>();
@@ -35,6 +36,7 @@ final class TopNOperator extends StoredTable {
         super(setup, format.ranksStore());
         this.format = format;
         this.size = ranking.size();
+        this.mayBeReplay = setup.replayCheck();
         this.groups = setup.openStore(ranking.rows(), rows -> new GroupStore(rows, ranking, format.rows));
     }
 
@@ -45,7 +47,7 @@ final class TopNOperator extends StoredTable {
         groups.apply(change, timestampMs);
         Changes changes = changed.computeIfAbsent(group, first -> new Changes());
         changes.newestMs = Math.max(changes.newestMs, timestampMs);
-        if (context.mayBeReplay()) {
+        if (mayBeReplay.getAsBoolean()) {
             changes.replayed = true;
             changes.replayedDeletion |= change.value() == null;
         }

@@ -6,6 +6,7 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.TextDriver;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
@@ -117,5 +118,32 @@ class TopNReplayTest {
                 change,
                 new RecordHeaders(),
                 Optional.empty());
+    }
+
+    @Test
+    void a_task_without_a_ranking_does_not_look_up_its_lag() {
+        var builder = new StreamsBuilder();
+        TextDriver.write(TextDriver.read(builder, "in"), "out");
+        var topics = new InternalTopics("app", builder.build().plan());
+        var atLeastOnce = new RecordCollector() {
+            @Override
+            public void send(
+                    String topic, int partition, byte[] key, byte[] value, long timestampMs, Headers headers) {}
+
+            @Override
+            public boolean isAtLeastOnce() {
+                return true;
+            }
+        };
+        var task = new StreamTask(
+                new TaskId(0, 0),
+                topics.plan().subTopologies().get(0),
+                new TaskBlueprint(topics, Defaults.NONE, FailurePolicy.FAIL_ALWAYS, 0, new Counters()),
+                atLeastOnce,
+                Map.of(new TopicPartition("in", 0), -1L));
+        var asked = new ArrayList<TopicPartition>();
+
+        task.step(0, 1, asked::add);
+        assertThat(asked).isEmpty();
     }
 }
