@@ -9,6 +9,7 @@ import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.SizedBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Object> {
 
-    private static final int NULL_LENGTH = -1;
-
     private final String topic;
     private final ByteTable rows;
     private final Serializer<Object> keySerializer;
@@ -52,14 +51,12 @@ final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Obj
         Header[] headers = record.headers().toArray();
         int size = Long.BYTES + Integer.BYTES + record.value().length;
         for (Header header : headers) {
-            size += 2 * Integer.BYTES
-                    + Utils.utf8Length(header.key())
-                    + (header.value() == null ? 0 : header.value().length);
+            size += Integer.BYTES + Utils.utf8Length(header.key()) + SizedBytes.length(header.value());
         }
         ByteBuffer row = ByteBuffer.allocate(size).putLong(record.timestamp()).putInt(headers.length);
         for (Header header : headers) {
-            write(row, Utils.utf8(header.key()));
-            write(row, header.value());
+            SizedBytes.write(Utils.utf8(header.key()), row);
+            SizedBytes.write(header.value(), row);
         }
         rows.restore(
                 keySerializer.serialize(topic, key), row.put(record.value()).array());
@@ -98,17 +95,9 @@ final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Obj
         long timestampMs = in.getLong();
         var headers = new RecordHeaders();
         for (int left = in.getInt(); left > 0; left--) {
-            headers.add(Utils.utf8(Utils.getNullableSizePrefixedArray(in)), Utils.getNullableSizePrefixedArray(in));
+            headers.add(Utils.utf8(SizedBytes.read(in).get()), SizedBytes.readNullable(in));
         }
         byte[] value = Arrays.copyOfRange(row, in.position(), row.length);
         return new Found(valueDeserializer.deserialize(topic, headers, value), timestampMs);
-    }
-
-    private static void write(ByteBuffer row, byte @Nullable [] bytes) {
-        if (bytes == null) {
-            row.putInt(NULL_LENGTH);
-        } else {
-            row.putInt(bytes.length).put(bytes);
-        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.millrace.streams.state;
 
 /** The owner of a table that holds all of its store's state. */
-record PlainTableOwner(String name, String layout) implements TableOwner {
+public record PlainTableOwner(String name, String layout) implements TableOwner {
 
-    static ByteTable open(StoreSetup setup, String layout) {
+    public static ByteTable open(StoreSetup setup, String layout) {
         return setup.tables()
                 .open(
                         setup.spec().logged() ? setup.topic() : null,

@@ -1,6 +1,7 @@
 package dev.millrace.streams.operator.foreignkey;
 
 import dev.millrace.streams.operator.Message;
+import dev.millrace.streams.state.SizedBytes;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,16 @@ record Response(
         @Nullable Bytes foreignKey,
         @Nullable Bytes value) implements Message {
 
-    private static final int HEADER_BYTES = 1 + 3 * Integer.BYTES;
-    private static final int ABSENT = -1;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     static Response of(byte[] bytes, int partition) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new Response(partition, Reply.of(buffer.get()), buffer.getInt(), getSized(buffer), getSized(buffer));
+        return new Response(
+                partition,
+                Reply.of(buffer.get()),
+                buffer.getInt(),
+                Bytes.wrap(SizedBytes.readNullable(buffer)),
+                Bytes.wrap(SizedBytes.readNullable(buffer)));
     }
 
     @Override
@@ -34,32 +39,11 @@ record Response(
 
     @Override
     public byte[] toBytes() {
-        ByteBuffer buffer = ByteBuffer.allocate(HEADER_BYTES + length(foreignKey) + length(value));
+        ByteBuffer buffer =
+                ByteBuffer.allocate(HEADER_BYTES + SizedBytes.length(foreignKey) + SizedBytes.length(value));
         buffer.put(reply.code).putInt(version);
-        putSized(buffer, foreignKey);
-        putSized(buffer, value);
+        SizedBytes.write(foreignKey, buffer);
+        SizedBytes.write(value, buffer);
         return buffer.array();
-    }
-
-    private static int length(@Nullable Bytes bytes) {
-        return bytes == null ? 0 : bytes.get().length;
-    }
-
-    private static void putSized(ByteBuffer buffer, @Nullable Bytes bytes) {
-        if (bytes == null) {
-            buffer.putInt(ABSENT);
-        } else {
-            buffer.putInt(bytes.get().length).put(bytes.get());
-        }
-    }
-
-    private static @Nullable Bytes getSized(ByteBuffer buffer) {
-        int length = buffer.getInt();
-        if (length == ABSENT) {
-            return null;
-        }
-        var bytes = new byte[length];
-        buffer.get(bytes);
-        return Bytes.wrap(bytes);
     }
 }

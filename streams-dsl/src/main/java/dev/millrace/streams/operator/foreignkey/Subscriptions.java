@@ -5,10 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.state.ByteTable;
 import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
+import dev.millrace.streams.state.PlainTableOwner;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.SizedBytes;
 import dev.millrace.streams.state.StoreSetup;
-import dev.millrace.streams.state.TableOwner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The left rows that refer to each right row. A subscription is a row of its own, so those of one right row need not fit into the memory. Its key is
  * the length of the foreign key, the foreign key and the left row's key. Its value is the left row's partition.
  */
-final class Subscriptions implements RestorableStore, TableOwner {
+final class Subscriptions implements RestorableStore {
 
     static final Bytes LOWEST_KEY = Bytes.wrap(Bytes.EMPTY);
 
@@ -30,7 +31,7 @@ final class Subscriptions implements RestorableStore, TableOwner {
 
     Subscriptions(StoreSetup setup) {
         this.setup = setup;
-        this.table = setup.tables().open(setup.topic(), this);
+        this.table = PlainTableOwner.open(setup, setup.spec().layout());
     }
 
     void add(Bytes foreignKey, Bytes rowKey, int partition, long timestampMs) {
@@ -77,9 +78,7 @@ final class Subscriptions implements RestorableStore, TableOwner {
     }
 
     private static byte[] keyOf(Bytes foreignKey, Bytes rowKey) {
-        return ByteBuffer.allocate(Integer.BYTES + foreignKey.get().length + rowKey.get().length)
-                .putInt(foreignKey.get().length)
-                .put(foreignKey.get())
+        return SizedBytes.write(foreignKey, ByteBuffer.allocate(SizedBytes.length(foreignKey) + rowKey.get().length))
                 .put(rowKey.get())
                 .array();
     }
@@ -87,25 +86,5 @@ final class Subscriptions implements RestorableStore, TableOwner {
     @Override
     public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
         records.forEach(record -> table.restore(record.key(), record.value()));
-    }
-
-    @Override
-    public String name() {
-        return setup.spec().name();
-    }
-
-    @Override
-    public String layout() {
-        return setup.spec().layout();
-    }
-
-    @Override
-    public void onResume(byte[] attributes) {
-        // The table has the whole state.
-    }
-
-    @Override
-    public byte[] prepareCheckpoint() {
-        return Bytes.EMPTY;
     }
 }

@@ -9,6 +9,7 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.Ranking;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.state.ChangelogFormat;
+import dev.millrace.streams.state.SizedBytes;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.serialization.Serde;

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator.rank;
 
+import dev.millrace.streams.state.SizedBytes;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.Bytes;
 

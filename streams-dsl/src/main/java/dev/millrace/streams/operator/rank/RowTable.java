@@ -7,6 +7,7 @@ import dev.millrace.streams.state.ChangelogWriter;
 import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.SizedBytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;

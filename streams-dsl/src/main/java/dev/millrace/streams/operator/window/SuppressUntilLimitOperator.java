@@ -11,6 +11,7 @@ import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.state.SegmentLayout;
 import dev.millrace.streams.state.SegmentedStore;
+import dev.millrace.streams.state.SizedBytes;
 import dev.millrace.streams.state.TimedCursor;
 import dev.millrace.streams.state.TimedRow;
 import java.nio.ByteBuffer;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuppressUntilLimitOperator extends TableOperator {
 
-    private static final int NULL_LENGTH = -1;
-
     private final TableOperator parent;
     private final SegmentedStore buffer;
     private final BufferUse use;
@@ -40,32 +39,11 @@ final class SuppressUntilLimitOperator extends TableOperator {
 
         static Held of(TimedRow row) {
             var in = ByteBuffer.wrap(row.valueBytes());
-            return new Held(read(in), read(in));
+            return new Held(SizedBytes.readNullable(in), SizedBytes.readNullable(in));
         }
 
         byte[] encode() {
-            var out = ByteBuffer.allocate(size(sent) + size(latest));
-            return write(write(out, sent), latest).array();
-        }
-
-        private static int size(byte @Nullable [] value) {
-            return Integer.BYTES + (value == null ? 0 : value.length);
-        }
-
-        private static ByteBuffer write(ByteBuffer out, byte @Nullable [] value) {
-            return value == null
-                    ? out.putInt(NULL_LENGTH)
-                    : out.putInt(value.length).put(value);
-        }
-
-        private static byte @Nullable [] read(ByteBuffer in) {
-            int length = in.getInt();
-            if (length == NULL_LENGTH) {
-                return null;
-            }
-            byte[] value = new byte[length];
-            in.get(value);
-            return value;
+            return SizedBytes.pair(sent, latest);
         }
     }
 
