@@ -8,6 +8,7 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.EmitStrategy;
+import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.time.Duration;
@@ -141,6 +142,31 @@ class WindowClosingTest {
                     in, List.of(new Event("key", "later", Duration.ofHours(2).toMillis())));
             CompletableFuture.allOf(second.endInput(), third.endInput()).get(60, SECONDS);
             assertThat(totals()).containsExactly((long) events.size(), 1L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
+    void the_load_of_tables_and_the_end_of_the_input_pass_a_foreign_key_join(String guarantee) throws Exception {
+        String customers = cluster.newTopic("customers", PARTITIONS);
+        String regions = cluster.newTopic("regions", PARTITIONS);
+        cluster.produce(in, List.of(new Event("ada", "tea", 1), new Event("bob", "milk", 1)));
+        cluster.produce(customers, List.of(new Event("ada", "uk", 2), new Event("bob", "uk", 2)));
+        cluster.produce(regions, List.of(new Event("uk", "Europe", 3)));
+        KTable<String, String> regionsOfCustomers = builder.table(customers, String.class, String.class)
+                .join(builder.table(regions, String.class, String.class), id -> id, (id, region) -> region);
+        builder.stream(in, String.class)
+                .join(regionsOfCustomers, (order, region) -> region)
+                .groupBy((customer, region) -> region)
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), GRACE))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream((window, count) -> window.key())
+                .to(out, Produced.with(TEXT, Serdes.Long()));
+        try (var instances =
+                new Instances(cluster, builder.build(), Map.of("processing.guarantee", guarantee, "format", "json"))) {
+            instances.start("a").endInput().get(30, SECONDS);
+            assertThat(totals()).containsExactly(2L);
         }
     }
 }
