@@ -9,6 +9,7 @@ import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.record.UnfitValueException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -236,7 +237,7 @@ final class TaskContext implements OperatorContext {
         String position = origin == null
                 ? "task=" + taskId + " between its input records"
                 : "topic=" + origin.topic() + " partition=" + origin.partition() + " offset=" + origin.offset();
-        return what + ", " + position + ": " + cause;
+        return what + ", " + position + ": " + (cause instanceof UnfitValueException ? cause.getMessage() : cause);
     }
 
     private void bury(String topic, ConsumerRecord<byte[], byte[]> current, Exception cause) {

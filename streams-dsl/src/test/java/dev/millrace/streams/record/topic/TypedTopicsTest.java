@@ -99,7 +99,9 @@ class TypedTopicsTest {
             var customers = driver.createInputTopic("customers", new StringSerializer(), new StringSerializer());
             assertThatThrownBy(() -> customers.pipeInput("1", "{\"id\":1,\"county\":\"DE\"}"))
                     .hasMessageContainingAll(
-                            "topic 'customers'", "Customer.country", "it has id, county; the nearest is 'county'");
+                            "topic 'customers'",
+                            "offset=0: Customer.country",
+                            "it has id, county; the nearest is 'county'");
         }
     }
 
