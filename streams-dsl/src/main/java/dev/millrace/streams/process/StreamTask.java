@@ -170,7 +170,9 @@ public final class StreamTask {
                         queue.partitionTimeMs(),
                         queue.size() > 0))
                 .toList();
-        return !(graph instanceof OperatorChain chain) || chain.closing.close(inputs, lastRecordMs, timeIsUp);
+        // The commit after this step waits for all calls, so results must not pile up before them.
+        return !(graph instanceof OperatorChain chain)
+                || chain.closing.close(inputs, lastRecordMs, () -> chain.isFull() || timeIsUp.getAsBoolean());
     }
 
     /** Sends the updates of all stores downstream and to the changelogs. Required before each commit. */

@@ -87,6 +87,31 @@ class MapAsyncOperatorTest {
     }
 
     @Test
+    void the_end_of_input_releases_results_only_as_fast_as_their_calls_complete() {
+        var released = new ArrayList<String>();
+        write(
+                in.leftJoin(
+                                read(builder, "other"),
+                                (value, none) -> value,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofDays(1)))
+                        .peek((key, value) -> released.add(value))
+                        .mapAsync(this::call, AsyncOptions.DEFAULT.withMaxInFlight(2)),
+                "out");
+
+        try (var test = new TextDriver(builder)) {
+            List.of("a", "b", "c").forEach(value -> test.pipe("in", value, value, 0));
+            assertThatThrownBy(test.driver::endInput).hasMessageContaining("complete their futures");
+            assertThat(released).containsExactly("a", "b");
+            answer(test, "a", "b");
+            assertThatThrownBy(test.driver::endInput).hasMessageContaining("complete their futures");
+            answer(test, "c");
+            test.driver.endInput();
+
+            assertThat(test.lines("out")).containsExactly("a=a!@0", "b=b!@0", "c=c!@0");
+        }
+    }
+
+    @Test
     void a_crash_cancels_the_open_calls_and_repeats_them() {
         write(in.mapAsync(this::call), "out");
 
