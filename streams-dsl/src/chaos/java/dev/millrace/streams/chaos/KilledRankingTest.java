@@ -105,7 +105,6 @@ class KilledRankingTest {
                 send(producer, customersTopic, 0, customer, "{\"country\": \"" + countryOf(customer) + "\"}");
             }
             producer.flush();
-            awaitDrained(folder); // An order could overtake its customer on the way to the join.
             startInstances(folder);
 
             long startNs = System.nanoTime();

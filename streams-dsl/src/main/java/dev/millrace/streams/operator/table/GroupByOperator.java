@@ -42,10 +42,15 @@ final class GroupByOperator extends Operator {
         }
     }
 
-    /** Returns null if the row is in no group. */
+    /** Returns null if the row is in no group. If the policy skips a failure, the other value of the change still counts. */
     private @Nullable KeyValue<?, ?> select(Object key, @Nullable Object value) {
-        KeyValue<?, ?> pair = value == null ? null : selector.apply(key, value);
-        return pair == null || pair.key == null || pair.value == null ? null : pair;
+        try {
+            KeyValue<?, ?> pair = value == null ? null : selector.apply(key, value);
+            return pair == null || pair.key == null || pair.value == null ? null : pair;
+        } catch (RuntimeException e) {
+            context.processingFailed(name, key, value, e);
+            return null;
+        }
     }
 
     private void send(Object group, byte @Nullable [] change, long timestampMs) {
