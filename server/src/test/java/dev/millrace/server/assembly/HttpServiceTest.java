@@ -14,10 +14,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The schema registry in a running server. */
+@Tag("long")
 class HttpServiceTest {
 
     private final Map<String, String> broker = new HashMap<>(Map.of(

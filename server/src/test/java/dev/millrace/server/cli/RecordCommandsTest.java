@@ -29,10 +29,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands against a server with exactly-once sources. */
+@Tag("long")
 class RecordCommandsTest {
 
     private static final String STRINGS = "org.apache.kafka.connect.storage.StringConverter";

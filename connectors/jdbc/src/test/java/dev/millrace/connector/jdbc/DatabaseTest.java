@@ -26,9 +26,11 @@ import java.util.logging.Logger;
 import org.apache.kafka.common.config.ConfigException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class DatabaseTest {
 
     @TempDir

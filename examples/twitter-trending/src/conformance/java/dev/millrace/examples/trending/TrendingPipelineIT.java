@@ -120,6 +120,7 @@ class TrendingPipelineIT {
     }
 
     @Test
+    @Tag("long")
     void stops_at_the_first_malformed_row_when_told_to() {
         assertThatThrownBy(() -> run(Map.of("malformed", "fail")))
                 .isInstanceOf(UserError.class)
@@ -127,6 +128,7 @@ class TrendingPipelineIT {
     }
 
     @Test
+    @Tag("long")
     void names_what_is_wrong_before_it_creates_anything() {
         Map<Map<String, String>, String> mistakes =
                 new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class TrendingHashtagsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
+    @Tag("long")
     void comes_to_the_straight_result_over_commits_and_crashes_at_any_time(int partitions) throws IOException {
         Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
         try (var driver = new TopologyDriver(topology, Map.of(), partitions)) {
@@ -44,6 +46,7 @@ class TrendingHashtagsTest {
     }
 
     @Test
+    @Tag("long")
     void continues_the_state_of_the_released_job() throws IOException {
         Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
         var random = new Random(1);
