@@ -2,11 +2,11 @@ package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.ChangeTopic;
+import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.streams.record.BinaryOutput;
 import dev.millrace.streams.state.ChangelogFormat;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.kafka.common.errors.SerializationException;
-import org.apache.kafka.common.utils.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +40,11 @@ final class ChangeFormat {
         if (removed == null) {
             return tagged(added, NEW);
         }
-        var both = new byte[ByteUtils.sizeOfVarint(added.length) + added.length + removed.length + 1];
-        ByteBuffer buffer = ByteBuffer.wrap(both);
-        ByteUtils.writeVarint(added.length, buffer);
-        buffer.put(added).put(removed).put(BOTH);
-        return both;
+        var both = new BinaryOutput(added.length + removed.length + Long.BYTES);
+        both.writeBytes(added);
+        both.writeRaw(removed);
+        both.writeByte(BOTH);
+        return both.toBytes();
     }
 
     Change read(byte[] bytes) {
@@ -53,10 +53,10 @@ final class ChangeFormat {
             case OLD -> new Change(null, value(bytes, 0, end));
             case NEW -> new Change(value(bytes, 0, end), null);
             case BOTH -> {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                int length = ByteUtils.readVarint(buffer);
-                int middle = buffer.position() + length;
-                yield new Change(value(bytes, buffer.position(), middle), value(bytes, middle, end));
+                var in = new BinaryInput(bytes, 0);
+                int length = in.readLength();
+                int start = in.skip(length);
+                yield new Change(value(bytes, start, start + length), value(bytes, start + length, end));
             }
             default -> throw new SerializationException("The change of a row has the unknown format " + bytes[end]);
         };
