@@ -55,9 +55,7 @@ public interface KGroupedStream<K, V> {
     /** Aggregates by key and window instead of by key. */
     TimeWindowedKStream<K, V> windowedBy(Windows windows);
 
-    default TimeWindowedKStream<K, V> windowedBy(TimeWindows windows) {
-        return windowedBy((Windows) windows);
-    }
+    TimeWindowedKStream<K, V> windowedBy(TimeWindows windows);
 
     /** Aggregates by key and sliding window. Records with a null value are dropped and counted. */
     TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows);

@@ -13,9 +13,7 @@ public interface KTable<K, V> {
         return filter(predicate, null, null);
     }
 
-    default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filter(predicate, named, null);
-    }
+    KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named);
 
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate, Materialized<K, V> materialized) {
         return filter(predicate, null, materialized);
@@ -31,9 +29,7 @@ public interface KTable<K, V> {
         return filterNot(predicate, null, null);
     }
 
-    default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
-        return filterNot(predicate, named, null);
-    }
+    KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named);
 
     default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, Materialized<K, V> materialized) {
         return filterNot(predicate, null, materialized);
@@ -69,10 +65,7 @@ public interface KTable<K, V> {
         return mapValues(mapper, null, null);
     }
 
-    default <VR> KTable<K, VR> mapValues(
-            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
-        return mapValues(mapper, named, null);
-    }
+    <VR> KTable<K, VR> mapValues(ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named);
 
     default <VR> KTable<K, VR> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, Materialized<K, VR> materialized) {

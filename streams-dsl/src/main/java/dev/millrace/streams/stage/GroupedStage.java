@@ -67,6 +67,11 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
     }
 
     @Override
+    public TimeWindowedKStream<K, V> windowedBy(TimeWindows windows) {
+        return windowedBy((Windows) windows);
+    }
+
+    @Override
     public TimeWindowedKStream<K, V> windowedBy(Windows windows) {
         return new WindowedStage<>(this, new Windowing.Fixed(windows));
     }

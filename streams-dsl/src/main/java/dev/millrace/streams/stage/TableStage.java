@@ -59,6 +59,11 @@ record TableStage<K, V>(
     }
 
     @Override
+    public KTable<K, V> filter(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filter(predicate, named, null);
+    }
+
+    @Override
     public KTable<K, V> filter(
             Predicate<? super K, ? super V> predicate,
             @Nullable Named named,
@@ -67,11 +72,22 @@ record TableStage<K, V>(
     }
 
     @Override
+    public KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate, @Nullable Named named) {
+        return filterNot(predicate, named, null);
+    }
+
+    @Override
     public KTable<K, V> filterNot(
             Predicate<? super K, ? super V> predicate,
             @Nullable Named named,
             @Nullable Materialized<K, V> materialized) {
         return filtered(predicate, false, named, materialized);
+    }
+
+    @Override
+    public <VR> KTable<K, VR> mapValues(
+            ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, @Nullable Named named) {
+        return mapValues(mapper, named, null);
     }
 
     @Override
