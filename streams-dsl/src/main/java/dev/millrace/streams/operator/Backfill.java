@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 
 /**
- * Sends the rows that a table had before an operator was added to it, or was changed. Each commit includes one step. A task that
+ * Sends a table's existing rows to an added or changed operator. Each commit includes one step. A task that
  * restarts before the end begins again, which does no harm: a row replaces itself.
  */
 public final class Backfill {

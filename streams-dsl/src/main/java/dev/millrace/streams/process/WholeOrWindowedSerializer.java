@@ -10,7 +10,7 @@ import org.apache.kafka.common.serialization.Serializer;
 
 /**
  * Writes the windowed keys of an output topic with the default key serde. A serde that accepts any type, such as one for JSON, writes the whole
- * key. One that accepts only the type of the key inside has the window appended.
+ * key. Any other serde writes the inner key, and the window is appended.
  */
 final class WholeOrWindowedSerializer implements Serializer<Object> {
 

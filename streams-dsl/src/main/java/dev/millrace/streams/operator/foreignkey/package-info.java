@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>Each change of a left row causes one response, and so does each change of its partner. A response counts only if the row still has that foreign
- * key. Responses for one foreign key keep their order, so the last one that counts has the partner's last value.
+ * key. Responses for one foreign key keep their order, so the last valid response has the partner's last value.
  */
 @Deterministic
 package dev.millrace.streams.operator.foreignkey;

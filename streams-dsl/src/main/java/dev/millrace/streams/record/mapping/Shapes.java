@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
- * Chooses the {@link Shape} of a Java type. A schema is fixed before the values are known, so each type gets one that holds
+ * Chooses the {@link Shape} of a Java type. A schema is fixed before the values are known, so a type's shape must hold
  * all its values: a decimal carries its own scale, and a timestamp is text with up to nine digits after the second.
  */
 public final class Shapes {
