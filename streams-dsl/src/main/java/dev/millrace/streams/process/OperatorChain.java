@@ -10,6 +10,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.state.ProcessorStore;
+import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.TaskStore;
 import java.util.ArrayList;
@@ -23,9 +24,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** The operators and stores of a task, in the order of the program: the results of one may change the next. */
-final class OperatorChain implements TaskGraph {
-
-    final WindowClosing closing;
+public final class OperatorChain implements TaskGraph {
 
     private final TaskContext context;
     private final InputPlan inputs;
@@ -37,11 +36,12 @@ final class OperatorChain implements TaskGraph {
     /** Sources by the topic's name on the broker. */
     private final Map<String, SourceOperator> sources = new HashMap<>();
 
+    private final WindowClosing closing;
     private final Caller[] callers;
 
     private long lastRecordMs;
 
-    OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
+    public OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
         this.context = new TaskContext(task.id(), task.collector(), blueprint);
         this.topics = blueprint.topics();
         this.numbers = new CommittedNumbers(task.committed().values());
@@ -59,15 +59,18 @@ final class OperatorChain implements TaskGraph {
         this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers);
     }
 
-    long lastRecordMs() {
+    @Override
+    public long lastRecordMs() {
         return lastRecordMs;
     }
 
-    boolean mayBeReplaying() {
+    @Override
+    public boolean mayBeReplaying() {
         return context.mayBeReplay;
     }
 
-    void onCaughtUp() {
+    @Override
+    public void onCaughtUp() {
         context.mayBeReplay = false;
     }
 
@@ -76,11 +79,12 @@ final class OperatorChain implements TaskGraph {
     }
 
     /** Returns the stores of one value per key and window. */
-    List<TaskStore> stores() {
+    public List<TaskStore> stores() {
         return nodes.values().stream().flatMap(node -> node.taskStores.stream()).toList();
     }
 
-    List<ProcessorStore> processorStores() {
+    /** Returns the stores of the program's processors. */
+    public List<ProcessorStore> processorStores() {
         return nodes.values().stream()
                 .flatMap(node -> node.storesByName.values().stream())
                 .filter(ProcessorStore.class::isInstance)
@@ -89,15 +93,16 @@ final class OperatorChain implements TaskGraph {
     }
 
     /** Returns the global table with this store, if the task writes it. */
-    Optional<GlobalRows> globalTable(String store) {
+    public Optional<ReadOnlyKeyValueStore<?, ?>> globalTable(String store) {
         return nodes.entrySet().stream()
                 .filter(node -> node.getKey().step() instanceof Step.GlobalTable table
                         && table.store().name().equals(store))
-                .map(node -> node.getValue().globalTable(node.getKey()))
+                .<ReadOnlyKeyValueStore<?, ?>>map(node -> node.getValue().globalTable(node.getKey()))
                 .findAny();
     }
 
-    List<WindowQueries> windowStores() {
+    /** Returns the stores of windowed aggregates, of any kind of windows. */
+    public List<WindowQueries> windowStores() {
         return operators.stream()
                 .filter(WindowQueries.class::isInstance)
                 .map(WindowQueries.class::cast)
@@ -166,6 +171,12 @@ final class OperatorChain implements TaskGraph {
             waitMs = Math.min(waitMs, caller.waitMs());
         }
         return waitMs;
+    }
+
+    @Override
+    public boolean closeWindows(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
+        // The commit after this step waits for all calls, so results must not pile up before them.
+        return closing.close(inputs, lastRecordMs, () -> isFull() || timeIsUp.getAsBoolean());
     }
 
     @Override

@@ -1,19 +1,13 @@
 package dev.millrace.streams.process;
 
-import dev.millrace.streams.operator.window.WindowQueries;
-import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.state.ProcessorStore;
-import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.Tables;
-import dev.millrace.streams.state.TaskStore;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -124,11 +118,10 @@ public final class StreamTask {
      * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records or open calls
      */
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
-        if (graph instanceof OperatorChain chain
-                && chain.mayBeReplaying()
+        if (graph.mayBeReplaying()
                 && byPartition.values().stream()
                         .allMatch(queue -> queue.size() == 0 && !lag.hasMore(queue.partition))) {
-            chain.onCaughtUp();
+            graph.onCaughtUp();
         }
         graph.beforeStep();
         int processed = 0;
@@ -150,11 +143,6 @@ public final class StreamTask {
         return processed;
     }
 
-    /** Returns the wall-clock time of the task's last record, or of its start. */
-    public long lastRecordMs() {
-        return graph instanceof OperatorChain chain ? chain.lastRecordMs() : Long.MAX_VALUE;
-    }
-
     /**
      * Lets the operators whose input is idle or has ended close their windows. Call it between steps.
      *
@@ -163,16 +151,14 @@ public final class StreamTask {
      * @return false if the time was up before all were closed; a later call continues
      */
     public boolean closeWindows(Map<TopicPartition, Long> caughtUpMs, long lastRecordMs, BooleanSupplier timeIsUp) {
-        List<WindowClosing.Input> inputs = byPartition.values().stream()
-                .map(queue -> new WindowClosing.Input(
+        List<TaskGraph.Input> inputs = byPartition.values().stream()
+                .map(queue -> new TaskGraph.Input(
                         queue.partition.topic(),
                         caughtUpMs.getOrDefault(queue.partition, CatchUp.UNKNOWN),
                         queue.partitionTimeMs(),
                         queue.size() > 0))
                 .toList();
-        // The commit after this step waits for all calls, so results must not pile up before them.
-        return !(graph instanceof OperatorChain chain)
-                || chain.closing.close(inputs, lastRecordMs, () -> chain.isFull() || timeIsUp.getAsBoolean());
+        return graph.closeWindows(inputs, lastRecordMs, timeIsUp);
     }
 
     /** Sends the updates of all stores downstream and to the changelogs. Required before each commit. */
@@ -197,34 +183,6 @@ public final class StreamTask {
     /** Returns the highest event time of the partition's processed records, to be committed with the offset. */
     public long partitionTimeMs(TopicPartition partition) {
         return queue(partition).partitionTimeMs();
-    }
-
-    /** Returns the stores of this library's own operators. */
-    public List<TaskStore> stores() {
-        return graph instanceof OperatorChain chain ? chain.stores() : List.of();
-    }
-
-    /** Returns the stores of the program's processors. */
-    public List<ProcessorStore> processorStores() {
-        return graph instanceof OperatorChain chain ? chain.processorStores() : List.of();
-    }
-
-    /** Returns the global table with this store, if the task writes it. */
-    @SuppressWarnings("unchecked") // The caller knows the types.
-    public <K, V> Optional<ReadOnlyKeyValueStore<K, V>> globalTable(String store) {
-        return graph instanceof OperatorChain chain
-                ? chain.globalTable(store).map(rows -> (ReadOnlyKeyValueStore<K, V>) (ReadOnlyKeyValueStore<?, ?>) rows)
-                : Optional.empty();
-    }
-
-    /** Returns the stores of this library's windowed aggregates, of any kind of windows. */
-    public List<WindowQueries> windowStores() {
-        return graph instanceof OperatorChain chain ? chain.windowStores() : List.of();
-    }
-
-    /** Returns the stores that are restored from a changelog. */
-    public List<StoreSpec> loggedStores() {
-        return stores().stream().map(TaskStore::spec).filter(StoreSpec::logged).toList();
     }
 
     private InputQueue queue(TopicPartition partition) {

@@ -3,6 +3,7 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.state.RestorableStore;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,6 +30,14 @@ public interface TaskGraph extends AutoCloseable {
         void process(ConsumerRecord<byte[], byte[]> record, long timestampMs);
     }
 
+    /**
+     * The state of one input partition of the task.
+     *
+     * @param caughtUpMs see {@link CatchUp}
+     * @param hasRecords whether records wait in the task
+     */
+    record Input(String topic, long caughtUpMs, long eventTimeMs, boolean hasRecords) {}
+
     /** Returns a new source for a partition of the topic, or null if the graph does not read it. */
     @Nullable
     Source source(String topic);
@@ -43,6 +52,14 @@ public interface TaskGraph extends AutoCloseable {
     /** Called once, when the stores are restored. */
     default void start() {}
 
+    /** Returns whether the operators wait for {@link #onCaughtUp}, since an earlier task may have processed their records in part. */
+    default boolean mayBeReplaying() {
+        return false;
+    }
+
+    /** Called when the task has processed all records that the brokers have for it. */
+    default void onCaughtUp() {}
+
     /** Called before each step, also when no record waits. */
     default void beforeStep() {}
 
@@ -56,6 +73,16 @@ public interface TaskGraph extends AutoCloseable {
     /** Returns how long the thread may wait before the next step or flush looks for the results of calls, or {@link Caller#NO_CALLS}. */
     default long callWaitMs() {
         return Caller.NO_CALLS;
+    }
+
+    /** Returns the wall-clock time of the last record, or of the start. A graph that is never idle returns the greatest time. */
+    default long lastRecordMs() {
+        return Long.MAX_VALUE;
+    }
+
+    /** Implements {@link StreamTask#closeWindows}. */
+    default boolean closeWindows(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
+        return true;
     }
 
     /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */

@@ -7,6 +7,7 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TopicFlow;
+import dev.millrace.streams.process.TaskGraph.Input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides for each operator of a task whether its input is idle or has ended, and lets it close its windows then. */
 final class WindowClosing {
-
-    /**
-     * The state of one input partition of the task.
-     *
-     * @param caughtUpMs see {@link CatchUp}
-     * @param hasRecords whether records wait in the task
-     */
-    record Input(String topic, long caughtUpMs, long eventTimeMs, boolean hasRecords) {}
 
     /** @param topics those that the operator's records come from */
     private record Stage(

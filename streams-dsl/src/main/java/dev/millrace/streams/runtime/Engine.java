@@ -97,9 +97,9 @@ public final class Engine {
             sub.sourceTopics().forEach(topic -> partitions.put(new TopicPartition(topics.physical(topic), 0), -1L));
             var tried = new StreamTask(new TaskId(sub.id(), 0), sub, blueprint, nowhere, partitions);
             LOG.debug(
-                    "Sub-topology {} can be built, with {} stores.",
+                    "Sub-topology {} can be built, with {} changelogs.",
                     sub.id(),
-                    tried.stores().size());
+                    tried.graph().changelogs().size());
         }
     }
 

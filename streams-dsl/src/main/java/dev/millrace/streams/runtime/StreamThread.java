@@ -6,7 +6,6 @@ import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
-import dev.millrace.streams.process.TaskTurns;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -37,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks: polls, lets them process, commits. It alone uses its clients and tasks; other threads read the {@link
+ * Polls for the tasks of one thread, restores them, and has a {@link TaskScheduler} run them. It alone uses its clients and tasks; other threads read the {@link
  * #status} that it publishes.
  *
  * <p>All errors between clients and brokers (fenced, timed out, aborted, removed from the group, broker unavailable) have
@@ -48,12 +47,6 @@ import org.slf4j.LoggerFactory;
 public final class StreamThread implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamThread.class);
-
-    /** The longest time that tasks work between two polls; at most half of {@code max.poll.interval.ms}. */
-    private static final long WORK_MS_MAX = 200;
-
-    /** The shortest time that tasks work between two polls, even when a commit is due. */
-    private static final long WORK_MS_MIN = 10;
 
     /** The longest wait for a check of the topics between two polls. */
     private static final long TOPIC_CHECK_WAIT_MS = 100;
@@ -85,20 +78,17 @@ public final class StreamThread implements Runnable {
     private final OffsetReset offsetReset;
     private final TopicCheck topics;
     private final Clock clock;
-    private final TaskTurns turns;
     private final Committer committer;
+    private final TaskScheduler scheduler;
     private final long pollIntervalMsMax;
     private final Backoff backoff = new Backoff();
-    private final ConsumerLag lag;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
     private @Nullable ProducerSession session;
     private @Nullable RuntimeException failedInRebalance;
-    private InputStatus appliedInput = InputStatus.NONE;
     private boolean hadProducer;
     private boolean joined;
-    private boolean workLeft;
     private long polledAtMs;
     private volatile boolean leavesForGood;
     private volatile boolean waitsForRecords;
@@ -125,10 +115,9 @@ public final class StreamThread implements Runnable {
                 () -> consumer.enforceRebalance("created a repartition topic"));
         this.tasks = new TaskSlots(engine, number, consumer, offsetReset, changelogs, tables);
         this.clock = engine.clock;
-        this.turns = new TaskTurns(clock);
         this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
-        this.lag = new ConsumerLag(consumer, engine.settings);
+        this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
     }
 
     public static String name(Settings settings, int number) {
@@ -236,8 +225,9 @@ public final class StreamThread implements Runnable {
             }
             if (!membership.expectsNewGeneration()) {
                 restore();
-                process();
-                maybeCommit(open);
+                scheduler.run(
+                        open,
+                        engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed());
             }
             publish();
             if (status.allRunning()) {
@@ -282,14 +272,13 @@ public final class StreamThread implements Runnable {
     }
 
     private void poll() {
-        long dueMs = Math.min(tasks.callWaitMs(), committer.isFlushing() ? Long.MAX_VALUE : committer.untilDueMs());
-        long waitMs = workLeft || !changelogs.idle() ? 0 : Math.min(engine.settings.pollMs(), dueMs);
+        long waitMs = changelogs.idle() ? scheduler.pollWaitMs() : 0;
         if (membership.expectsNewGeneration()) {
-            waitMs = WORK_MS_MIN;
+            waitMs = TaskScheduler.WORK_MS_MIN;
         }
         tasks.resumeDrained();
         ConsumerRecords<byte[], byte[]> polled = ConsumerRecords.empty();
-        waitsForRecords = !workLeft && changelogs.idle() && !tasks.hasOpenCalls();
+        waitsForRecords = changelogs.idle() && scheduler.isIdle();
         try {
             polled = consumer.poll(Duration.ofMillis(waitMs));
         } catch (InvalidOffsetException e) {
@@ -313,52 +302,6 @@ public final class StreamThread implements Runnable {
         }
     }
 
-    private void process() {
-        if (committer.isFlushing()) {
-            return;
-        }
-        if (engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed()) {
-            workLeft = false;
-            return;
-        }
-        lag.refresh(engine.input);
-        long nowMs = clock.nowMs();
-        long workMs = Math.max(WORK_MS_MIN, Math.min(workMsMax(), committer.untilDueMs()));
-        workLeft = turns.process(tasks.runningTasks(), nowMs + workMs, lag);
-        closeWindows(clock.nowMs() + workMsMax());
-    }
-
-    /** Passes a new status of the input to the tasks. Many windows close in several steps, each with its own commit. */
-    @SuppressWarnings("ReferenceEquality") // An equal status is new to a task that was rebuilt or has had records.
-    private void closeWindows(long deadlineMs) {
-        InputStatus input = engine.input;
-        if (input.caughtUpMs().isEmpty() || input == appliedInput) {
-            return;
-        }
-        for (StreamTask task : tasks.runningTasks()) {
-            if (!task.closeWindows(input.caughtUpMs(), task.lastRecordMs(), () -> clock.roughlyNowMs() >= deadlineMs)) {
-                workLeft = true;
-                committer.request();
-                return;
-            }
-        }
-        appliedInput = input;
-    }
-
-    private void maybeCommit(ProducerSession open) {
-        boolean hadCalls = tasks.hasOpenCalls();
-        committer.maybeCommit(open, workMsMax());
-        if (tasks.hasOpenCalls()) {
-            workLeft &= !committer.isFlushing(); // The commit waits for the calls, and the next poll does the waiting.
-        } else {
-            workLeft |= hadCalls || committer.isFlushing(); // Records may have waited for the calls.
-        }
-    }
-
-    private long workMsMax() {
-        return Math.min(WORK_MS_MAX, pollIntervalMsMax / 2);
-    }
-
     private void recover(RuntimeException cause) throws InterruptedException {
         long pauseMs = backoff.nextMs();
         LOG.warn(
@@ -372,8 +315,7 @@ public final class StreamThread implements Runnable {
         engine.counters().tasksRebuilt.add(tasks.running().size());
         endSession(ProducerSession::abandon);
         tasks.reset();
-        workLeft = false;
-        committer.reset();
+        scheduler.reset();
         publish();
         closing.await(pauseMs, TimeUnit.MILLISECONDS);
         topics.start(); // A topic that is gone may be the cause.

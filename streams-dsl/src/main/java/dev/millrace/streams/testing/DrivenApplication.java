@@ -17,6 +17,7 @@ import dev.millrace.streams.plan.TopologyPlan;
 import dev.millrace.streams.process.CatchUp;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.OperatorChain;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.state.GlobalStore;
@@ -129,12 +130,16 @@ final class DrivenApplication {
         global.open();
     }
 
-    Stream<StreamTask> tasks() {
+    Stream<OperatorChain> chains() {
+        return tasks.stream().map(DrivenTask::chain);
+    }
+
+    private Stream<StreamTask> tasks() {
         return tasks.stream().map(DrivenTask::task);
     }
 
-    StreamTask globalTask() {
-        return requireNonNull(global).task();
+    OperatorChain globalChain() {
+        return requireNonNull(global).chain();
     }
 
     long nowMs() {
@@ -167,7 +172,7 @@ final class DrivenApplication {
     }
 
     private Map<StreamTask, Long> lastRecordMs() {
-        return tasks().collect(toMap(task -> task, StreamTask::lastRecordMs));
+        return tasks().collect(toMap(task -> task, task -> task.graph().lastRecordMs()));
     }
 
     /** Closes windows by the rules of an application, except that the results of one round don't end the idle time of the next. */

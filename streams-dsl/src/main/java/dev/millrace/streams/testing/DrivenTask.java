@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.OperatorChain;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
@@ -30,6 +31,7 @@ final class DrivenTask {
     private final Map<TopicPartition, Integer> positions = new HashMap<>();
 
     private @Nullable StreamTask task;
+    private @Nullable OperatorChain chain;
 
     DrivenTask(
             TaskId id, List<TopicPartition> inputs, TopicLog log, TaskBlueprint blueprint, RecordCollector collector) {
@@ -45,6 +47,10 @@ final class DrivenTask {
         return requireNonNull(task, "The driver is closed.");
     }
 
+    OperatorChain chain() {
+        return requireNonNull(chain, "The driver is closed.");
+    }
+
     /** Takes over the offsets of a previous topology's task that read the same partitions, and its local state if it had the same id. */
     void continueFrom(DrivenTask previous) {
         committed.replaceAll((partition, offset) -> previous.committed.getOrDefault(partition, offset));
@@ -56,19 +62,19 @@ final class DrivenTask {
     /** Builds the task at its committed state. */
     void open() {
         committed.forEach((partition, offset) -> positions.put(partition, offset == null ? 0 : (int) offset.offset()));
-        var built = new StreamTask(
-                new TaskSetup(id, new HashMap<>(committed), collector, blueprint.counters(), tables),
-                blueprint.topics().plan().subTopology(id.subTopology()),
-                blueprint);
-        task = built;
-        tables.restore(built.graph().changelogs());
-        built.graph().start();
+        var setup = new TaskSetup(id, new HashMap<>(committed), collector, blueprint.counters(), tables);
+        var built = new OperatorChain(blueprint.topics().plan().subTopology(id.subTopology()), setup, blueprint);
+        chain = built;
+        task = new StreamTask(setup, built);
+        tables.restore(built.changelogs());
+        built.start();
     }
 
     void close() {
         if (task != null) {
             task.graph().close();
             task = null;
+            chain = null;
         }
     }
 

@@ -106,14 +106,15 @@ public final class TopologyDriver implements AutoCloseable {
         return new TestOutputTopic<>(log.of(topic), keyDeserializer, valueDeserializer);
     }
 
+    @SuppressWarnings("unchecked") // The caller knows the types.
     public <K, V> ReadOnlyKeyValueStore<K, V> getKeyValueStore(String name) {
-        Optional<ReadOnlyKeyValueStore<K, V>> global = application.globalTask().globalTable(name);
+        Optional<ReadOnlyKeyValueStore<?, ?>> global = application.globalChain().globalTable(name);
         if (global.isPresent()) {
-            return global.get();
+            return (ReadOnlyKeyValueStore<K, V>) global.get();
         }
         List<ProcessorStore> ofProcessor = application
-                .tasks()
-                .flatMap(task -> task.processorStores().stream())
+                .chains()
+                .flatMap(chain -> chain.processorStores().stream())
                 .filter(store -> store.name().equals(name))
                 .toList();
         return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : StoreView.ofProcessor(ofProcessor);
@@ -198,8 +199,8 @@ public final class TopologyDriver implements AutoCloseable {
 
     private List<TaskStore> parts(String name) {
         List<TaskStore> parts = application
-                .tasks()
-                .flatMap(task -> task.stores().stream())
+                .chains()
+                .flatMap(chain -> chain.stores().stream())
                 .filter(store -> store.spec().name().equals(name))
                 .toList();
         if (parts.isEmpty()) {
@@ -210,8 +211,8 @@ public final class TopologyDriver implements AutoCloseable {
 
     private <K, V> WindowStoreView<K, V> windowStore(String name) {
         List<WindowQueries> parts = application
-                .tasks()
-                .flatMap(task -> task.windowStores().stream())
+                .chains()
+                .flatMap(chain -> chain.windowStores().stream())
                 .filter(store -> store.storeName().equals(name))
                 .toList();
         if (parts.isEmpty()) {
