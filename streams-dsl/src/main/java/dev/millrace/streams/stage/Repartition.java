@@ -8,4 +8,9 @@ record Repartition(
         String prefix,
         @Nullable Serde<?> keySerde,
         @Nullable Serde<?> valueSerde,
-        @Nullable Integer partitions) {}
+        @Nullable Integer partitions) {
+
+    Repartition withPrefix(String other) {
+        return new Repartition(other, keySerde, valueSerde, partitions);
+    }
+}

@@ -214,16 +214,23 @@ public final class TopologyGraph {
         }
     }
 
-    /** Repartitions a side of a join. Records without a key reach the join too. Joins of one stream share the topic. */
+    /** Repartitions a side of a join. Records without a key reach the join too. Joins of one stream share the topic if they need the same serdes. */
     PlanNode repartitionForJoin(PlanNode parent, Repartition repartition) {
+        boolean nameTaken = false;
         for (Map.Entry<PlanNode, Repartitioning> each : repartitioned.entrySet()) {
-            if (each.getValue().parent().equals(parent)
-                    && each.getValue().options().equals(repartition)) {
-                skipRepartitionNames();
-                return each.getKey();
+            if (each.getValue().parent().equals(parent)) {
+                Repartition existing = each.getValue().options();
+                if (existing.equals(repartition)) {
+                    skipRepartitionNames();
+                    return each.getKey();
+                }
+                nameTaken |= existing.prefix().equals(repartition.prefix());
             }
         }
-        PlanNode source = repartition(parent, repartition);
+        // The topic of a join without a name is named after its input, which other joins may have too.
+        boolean needsName = nameTaken && repartition.prefix().equals(parent.name());
+        PlanNode source =
+                repartition(parent, needsName ? repartition.withPrefix(nextName("KSTREAM-REPARTITION-")) : repartition);
         keepNullKeys(requireNonNull(repartitioned.get(source)));
         return source;
     }
