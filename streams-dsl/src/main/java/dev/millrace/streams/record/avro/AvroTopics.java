@@ -1,5 +1,6 @@
 package dev.millrace.streams.record.avro;
 
+import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.TopicSchemas;
@@ -23,6 +24,8 @@ public final class AvroTopics {
     private final RegistryConfig config;
     private final TopicSchemas keys;
     private final TopicSchemas values;
+    /** Looks up the schemas of keys, and reads nothing else. */
+    private final WireReader<Object> keyTags;
 
     /** Reads records in Confluent's wire format. One thread only. */
     @FunctionalInterface
@@ -37,6 +40,7 @@ public final class AvroTopics {
         this.registry = config.registry();
         this.keys = new TopicSchemas(config, registry, true);
         this.values = new TopicSchemas(config, registry, false);
+        this.keyTags = new WireReader<>(keys, (topic, schema) -> (record, offset) -> null);
     }
 
     public Decoder decoder(DeclaredType type, boolean isKey) {
@@ -60,6 +64,16 @@ public final class AvroTopics {
         boolean byTopic = config.getString(isKey ? RegistryConfig.KEY_STRATEGY : RegistryConfig.VALUE_STRATEGY)
                 .endsWith("TopicNameStrategy");
         return !byTopic || registry.version(topic + (isKey ? "-key" : "-value"), Registry.LATEST) != null;
+    }
+
+    /** Returns whether the registry has the schema that the first bytes of a key name. */
+    public boolean hasSchemaOfKey(String topic, byte[] key) {
+        try {
+            keyTags.read(topic, null, key);
+            return true;
+        } catch (BadRecordException unknown) {
+            return false;
+        }
     }
 
     private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {

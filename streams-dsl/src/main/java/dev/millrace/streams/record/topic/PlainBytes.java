@@ -3,7 +3,6 @@ package dev.millrace.streams.record.topic;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /** Reads keys and values that are neither Avro nor JSON: plain text, and the numbers of Kafka's own serializers. */
@@ -11,7 +10,7 @@ final class PlainBytes {
 
     private PlainBytes() {}
 
-    /** Returns the bytes as text, or null if they are no UTF-8 or have control characters other than white space. */
+    /** Returns the bytes as text, or null if they are not UTF-8 or have control characters other than white space. */
     static @Nullable String text(byte[] bytes) {
         boolean ascii = true;
         for (byte each : bytes) {
@@ -24,7 +23,7 @@ final class PlainBytes {
         return ascii || Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? text : null;
     }
 
-    /** Reads bytes that are no text. A key of unknown form that is read as a String becomes Base64, so that any key can be read. */
+    /** Reads bytes that are not text. */
     static Object binary(byte[] bytes, Class<?> type, boolean isKey) {
         ByteBuffer number = ByteBuffer.wrap(bytes);
         boolean isFloating = type == Double.class || type == Float.class;
@@ -41,7 +40,7 @@ final class PlainBytes {
         } else if (bytes.length == Short.BYTES && !isFloating) {
             return (int) number.getShort();
         }
-        return type == String.class ? Base64.getEncoder().encodeToString(bytes) : bytes;
+        return bytes;
     }
 
     private static Object utf8(byte[] bytes) {

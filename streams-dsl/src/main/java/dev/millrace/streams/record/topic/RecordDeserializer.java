@@ -7,6 +7,7 @@ import dev.millrace.streams.record.json.Documents;
 import dev.millrace.streams.record.json.JsonDecoder;
 import dev.millrace.streams.record.json.NotJsonException;
 import java.time.temporal.Temporal;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -61,6 +62,9 @@ final class RecordDeserializer<T> implements Deserializer<T> {
         if (isKey && value instanceof Map<?, ?> struct && struct.size() == 1) {
             value = struct.values().iterator().next();
         }
+        if (isKey && value instanceof byte[] binary && type.raw() == String.class) {
+            value = Base64.getEncoder().encodeToString(binary); // So any key can be read as text.
+        }
         return (T) (isRecord || value == null ? value : conversion.apply(value));
     }
 
@@ -106,9 +110,18 @@ final class RecordDeserializer<T> implements Deserializer<T> {
                 && (bytes[1] | bytes[2] | bytes[3] | bytes[4]) != 0;
         if (hasId && !isRecord && bytes.length == Long.BYTES) {
             // Kafka's serializer writes the same bytes for a long from 2^24 to 2^56.
-            return format.hasRegistry()
-                    && hasSchema.computeIfAbsent(topic, name -> format.avro().mayHaveSchema(name, isKey));
+            return format.hasRegistry() && mayHaveSchema(topic);
         }
-        return hasId || (bytes.length >= GUID_TAG_BYTES && bytes[0] == 1);
+        boolean tagged = hasId || (bytes.length >= GUID_TAG_BYTES && bytes[0] == 1);
+        if (tagged && isKey && (type.raw() == String.class || type.raw() == byte[].class)) {
+            // One hash in 128 starts like Avro.
+            return format.hasRegistry()
+                    && (mayHaveSchema(topic) || format.avro().hasSchemaOfKey(topic, bytes));
+        }
+        return tagged;
+    }
+
+    private boolean mayHaveSchema(String topic) {
+        return hasSchema.computeIfAbsent(topic, name -> format.avro().mayHaveSchema(name, isKey));
     }
 }
