@@ -30,14 +30,19 @@ public final class Documents {
 
             @Override
             public Object apply(Object value) {
-                if (!(value instanceof String text && (text.startsWith("{") || text.startsWith("[")))) {
+                String text = value instanceof String given ? given.stripLeading() : "";
+                if (!text.startsWith("{") && !text.startsWith("[")) {
                     throw Conversions.mismatch(value, type.toString());
                 }
                 if (reader == null) {
                     reader = new JsonReaders().of(ConnectSchema.NONE, type);
                 }
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-                return requireNonNull(JsonText.read(bytes, 0, bytes.length, reader));
+                try {
+                    return requireNonNull(JsonText.read(bytes, 0, bytes.length, reader));
+                } catch (NotJsonException e) {
+                    throw Conversions.mismatch(value, type + " in JSON");
+                }
             }
         };
     }

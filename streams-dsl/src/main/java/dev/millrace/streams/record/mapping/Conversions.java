@@ -19,6 +19,8 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -76,9 +78,13 @@ public final class Conversions {
         return type.raw().isEnum() || BY_TYPE.containsKey(type.boxed());
     }
 
-    /** Returns whether a field stands for null: an empty cell of a CSV file is empty text, which a number or a time can't be. */
+    /** Returns whether a text stands for null: an empty cell of a CSV file, or for a type with parts the null of a JSON column. */
     public static boolean isEmptyCell(Object value, DeclaredType type) {
-        return "".equals(value) && type.raw() != String.class && type.raw() != byte[].class && isScalar(type);
+        Class<?> raw = type.raw();
+        if (raw == String.class || raw == byte[].class || raw == Object.class) {
+            return false;
+        }
+        return "".equals(value) || ("null".equals(value) && !isScalar(type));
     }
 
     /** Returns the conversion to a type. For a type with parts it refuses each value. */
@@ -93,9 +99,14 @@ public final class Conversions {
             try {
                 return target.isInstance(value) ? value : conversion.apply(value);
             } catch (DateTimeException | IllegalArgumentException e) {
-                throw mismatch(value, "valid " + type); // The cause would quote the value.
+                // The cause would quote the value.
+                throw mismatch(value, type + (value instanceof String && isTime(target) ? " in ISO 8601" : ""));
             }
         };
+    }
+
+    private static boolean isTime(Class<?> type) {
+        return TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type);
     }
 
     public static UnfitValueException mismatch(Object value, String wanted) {
@@ -104,7 +115,8 @@ public final class Conversions {
                 : value instanceof List
                         ? "list"
                         : value instanceof String ? "text" : value.getClass().getSimpleName();
-        return new UnfitValueException("the topic's " + given + " is no " + wanted + ": correct the value or the type");
+        return new UnfitValueException(
+                "the topic's " + given + " can't be read as " + wanted + ": correct the value or the type");
     }
 
     static String toText(Object value) {
@@ -144,7 +156,7 @@ public final class Conversions {
     private static Object toCharacter(Object value) {
         String text = toText(value);
         if (text.length() != 1) {
-            throw mismatch(value, "single character");
+            throw mismatch(value, "a single character");
         }
         return text.charAt(0);
     }

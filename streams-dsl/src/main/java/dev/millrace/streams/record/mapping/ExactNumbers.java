@@ -93,7 +93,7 @@ final class ExactNumbers {
                 return new BigDecimal(text);
             }
         } catch (NumberFormatException e) {
-            throw Conversions.mismatch(value, "finite number"); // The cause would quote the value.
+            throw Conversions.mismatch(value, "a finite number"); // The cause would quote the value.
         }
         throw new UnfitValueException("the text is too long for a number");
     }
@@ -103,7 +103,7 @@ final class ExactNumbers {
         Object scale = struct.get(LogicalTypes.SCALE);
         Object digits = struct.get(LogicalTypes.UNSCALED);
         if (scale == null || digits == null || struct.size() != 2) {
-            throw Conversions.mismatch(struct, "number");
+            throw Conversions.mismatch(struct, "a number");
         }
         return ofDigits(Conversions.toBytes(digits), (int) toWhole(scale, Integer.MIN_VALUE, Integer.MAX_VALUE));
     }
@@ -139,6 +139,7 @@ final class ExactNumbers {
 
     private static UnfitValueException notWhole(long min, long max, @Nullable Throwable cause) {
         return new UnfitValueException(
-                "the value is no whole number from " + min + " to " + max + ": use a wider type, or BigDecimal", cause);
+                "the value is not a whole number from " + min + " to " + max + ": use a wider type, or BigDecimal",
+                cause);
     }
 }

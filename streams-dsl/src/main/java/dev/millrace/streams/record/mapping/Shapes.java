@@ -18,6 +18,7 @@ import java.time.OffsetTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,9 @@ public final class Shapes {
     private final boolean readable;
     private final Set<DeclaredType> enclosing = new HashSet<>();
 
+    /** One shape for each type, so that its name in Avro does not depend on the other components that have it. */
+    private final Map<DeclaredType, Shape.Struct> structs = new HashMap<>();
+
     private Shapes(boolean readable) {
         this.readable = readable;
     }
@@ -138,12 +142,15 @@ public final class Shapes {
         // A type argument that no value has shown yet stays null or empty, so this fails only for a value.
         return new Shape.Scalar(Carrier.STRING, null, value -> {
             throw new UnfitValueException("the type " + type
-                    + " has no schema: use a record, enum, collection or basic type, " + "or give the topic a serde");
+                    + " has no schema: use a record, enum, collection or basic type, or give the topic a serde");
         });
     }
 
     private Shape.Struct struct(DeclaredType type) {
-        if (!enclosing.add(type)) {
+        Shape.Struct known = structs.get(type);
+        if (known != null) {
+            return known;
+        } else if (!enclosing.add(type)) {
             throw new UnfitValueException(
                     type + " contains itself, which a schema can't describe: give the topic a serde");
         }
@@ -159,7 +166,9 @@ public final class Shapes {
                     value -> record.get(value, component)));
         }
         enclosing.remove(type);
-        return new Shape.Struct(type.raw().getSimpleName(), fields);
+        var struct = new Shape.Struct(type.raw().getSimpleName(), fields);
+        structs.put(type, struct);
+        return struct;
     }
 
     /** Puts the key's fields beside the window's bounds, so that each becomes a column. */

@@ -24,11 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
 import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
@@ -211,7 +214,8 @@ class RecordSerdeTest {
     @ParameterizedTest
     @ValueSource(strings = {"OPEN-", "-open", "open+", "!OPEN", "open?"})
     void refuses_a_constant_with_a_further_sign(String text) {
-        assertThatThrownBy(() -> value(Status.class, text)).hasMessageContaining("is no Status [OPEN, IN_TRANSIT]");
+        assertThatThrownBy(() -> value(Status.class, text))
+                .hasMessageContaining("can't be read as Status [OPEN, IN_TRANSIT]");
     }
 
     @Test
@@ -235,6 +239,44 @@ class RecordSerdeTest {
                 .hasToString("Row[customerId=null, note=, sentAt=Optional.empty, status=null]");
         assertThatThrownBy(() -> topics.serde(Buyer.class, false).deserializer().deserialize("cells", bytes))
                 .hasMessage("Buyer.customerId: the field is null or empty, which long can't hold: use Long");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reads_cells_with_json_as_records_and_lists(Format format) {
+        record Cells(String item, String codes) {}
+        record Row(@Nullable Item item, @Nullable List<Long> codes) {}
+        var topics = new TopicFormat(format, REGISTRY);
+        Serializer<Cells> writer = topics.serde(Cells.class, false).serializer();
+        Deserializer<Row> reader = topics.serde(Row.class, false).deserializer();
+        Function<Cells, Row> read = cells -> reader.deserialize("json", writer.serialize("json", cells));
+
+        assertThat(read.apply(new Cells("", "null"))).isEqualTo(new Row(null, null));
+        assertThat(read.apply(new Cells("null", " [1]"))).isEqualTo(new Row(null, List.of(1L)));
+        assertThatThrownBy(() -> read.apply(new Cells("", "[1;2]")))
+                .hasMessageStartingWith("Row.codes: the topic's text can't be read as List<Long> in JSON");
+    }
+
+    @Test
+    void names_the_form_of_a_time_that_it_refuses() {
+        assertThatThrownBy(() -> value(Instant.class, "10/16/17 22:59"))
+                .hasMessageContaining("can't be read as Instant in ISO 8601");
+    }
+
+    @Test
+    void keeps_an_avro_schema_compatible_when_a_component_of_a_used_type_is_added() {
+        class Before {
+            record Order(Item main) {}
+        }
+        class After {
+            record Order(Item gift, Item main) {}
+        }
+        var item = new Item("a", null);
+        assertThat(SchemaCompatibility.checkReaderWriterCompatibility(
+                                avroSchemaOf(new After.Order(item, item)), avroSchemaOf(new Before.Order(item)))
+                        .getResult()
+                        .getIncompatibilities())
+                .isEmpty();
     }
 
     @Test
@@ -340,6 +382,16 @@ class RecordSerdeTest {
                 .isEqualTo(new Shipment(Status.OPEN, Instant.EPOCH.minusNanos(1000), "42"));
         assertThatThrownBy(() -> reader.deserialize("shipments", Arrays.copyOf(bytes, bytes.length - 1)))
                 .hasMessageContaining("damaged");
+    }
+
+    private static Schema avroSchemaOf(Record value) {
+        String topic = value.getClass().getName();
+        byte[] bytes = new TopicFormat(Format.AVRO, REGISTRY)
+                .serde(Object.class, false)
+                .serializer()
+                .serialize(topic, value);
+        Serde<GenericRecord> generic = AvroSerde.forValues(REGISTRY);
+        return generic.deserializer().deserialize(topic, bytes).getSchema();
     }
 
     private static <T> T value(Class<T> type, String json) {
