@@ -5,47 +5,72 @@ import java.util.Map;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Combines the changes of each key until a commit, if the store is cached. The arrays must not be changed. */
+/**
+ * Combines the changes of each key until a flush. The arrays must not be changed.
+ *
+ * <p>Without a transaction, a crash keeps any prefix of the flushed changes. Their order lets a replay complete the store:
+ *
+ * <ol>
+ *   <li>New keys, with their first values. A later value of a sliding window would tell of records whose own windows are missing.
+ *   <li>Updates.
+ *   <li>Deletions. So a session is deleted only after the session that replaces it is safe.
+ * </ol>
+ */
 final class ChangelogBuffer {
 
     private static final int KEYS_MAX = 10_000;
 
     private final ChangelogWriter changelog;
-    private final boolean combines;
+    private final int keysMax;
+    private final Map<Bytes, Change> additions = new LinkedHashMap<>();
     private final Map<Bytes, Change> changes = new LinkedHashMap<>();
 
-    private record Change(byte @Nullable [] value, long timestampMs, boolean added) {}
+    private record Change(byte @Nullable [] value, long timestampMs) {}
 
+    /** Creates a buffer that flushes itself when it is full. It combines nothing unless the store is cached. */
     ChangelogBuffer(StoreSetup setup) {
+        this(setup, setup.spec().cached() ? KEYS_MAX : 0);
+    }
+
+    ChangelogBuffer(StoreSetup setup, int keysMax) {
         this.changelog = setup.changelog();
-        this.combines = setup.spec().cached() && setup.spec().logged();
+        this.keysMax = setup.spec().logged() ? keysMax : 0;
     }
 
     /**
      * Records a change.
      *
-     * @param added whether the key is known to have had no value, so that a deletion before the commit cancels the change
+     * @param added whether the key is known to have had no value, so that a deletion before the flush cancels the change
      */
     void append(byte[] key, byte @Nullable [] value, long timestampMs, boolean added) {
-        if (!combines) {
+        if (keysMax == 0) {
             changelog.append(key, value, timestampMs);
             return;
         }
         Bytes wrapped = Bytes.wrap(key);
-        Change earlier = changes.get(wrapped);
-        boolean unlogged = earlier == null ? added : earlier.added();
-        if (value == null && unlogged) {
+        if (value == null && additions.remove(wrapped) != null) {
             changes.remove(wrapped);
             return;
         }
-        changes.put(wrapped, new Change(value, timestampMs, unlogged));
-        if (changes.size() > KEYS_MAX) {
+        (added && !changes.containsKey(wrapped) ? additions : changes).put(wrapped, new Change(value, timestampMs));
+        if (additions.size() + changes.size() > keysMax) {
             flush();
         }
     }
 
     void flush() {
-        changes.forEach((key, change) -> changelog.append(key.get(), change.value(), change.timestampMs()));
+        send(additions, false);
+        send(changes, false);
+        send(changes, true);
+        additions.clear();
         changes.clear();
+    }
+
+    private void send(Map<Bytes, Change> byKey, boolean deletions) {
+        byKey.forEach((key, change) -> {
+            if ((change.value() == null) == deletions) {
+                changelog.append(key.get(), change.value(), change.timestampMs());
+            }
+        });
     }
 }

@@ -15,12 +15,14 @@ public final class SegmentedStore implements RestorableStore {
     private final SegmentLayout layout;
     private final ChangelogFormat format;
     private final ChangelogWriter changelog;
+    private final ChangelogBuffer buffer;
     private final TimedTable table;
 
     private SegmentedStore(StoreSetup setup, SegmentLayout layout, long retentionMs, boolean indexed) {
         this.layout = layout;
         this.format = new ChangelogFormat(setup.serdes(), setup.topic(), false);
         this.changelog = setup.changelog();
+        this.buffer = new ChangelogBuffer(setup, Integer.MAX_VALUE);
         this.table = new TimedTable(setup, layout, retentionMs, indexed);
     }
 
@@ -89,9 +91,25 @@ public final class SegmentedStore implements RestorableStore {
         logDeletion(row);
     }
 
-    /** Adds or replaces a row in the table alone. The caller has to {@link #log} it before the next commit. */
-    public void putUnlogged(TimedRow row) {
-        table.put(row);
+    /**
+     * Adds, replaces or removes a row. Its changes are combined, and reach the changelog at the next {@link #flush}.
+     *
+     * @param before null if the row is absent
+     * @param after null to remove it
+     */
+    public void change(@Nullable TimedRow before, @Nullable TimedRow after) {
+        if (after != null) {
+            table.put(after);
+            buffer.append(recordKey(after), after.valueBytes(), after.timestampMs(), before == null);
+        } else if (before != null) {
+            removeUnlogged(before);
+            buffer.append(recordKey(before), null, before.timestampMs(), false);
+        }
+    }
+
+    /** Sends the combined changes to the changelog. Call it between records, before each commit, and often enough to bound their memory. */
+    public void flush() {
+        buffer.flush();
     }
 
     /** Removes a row from the table alone. If the changelog has it, the caller has to call {@link #logDeletion} before the next commit. */
@@ -99,7 +117,7 @@ public final class SegmentedStore implements RestorableStore {
         table.remove(row.key(), row.timeMs(), row.qualifier());
     }
 
-    public void log(TimedRow row) {
+    private void log(TimedRow row) {
         if (changelog != ChangelogWriter.NONE) {
             changelog.append(recordKey(row), row.valueBytes(), row.timestampMs());
         }

@@ -9,7 +9,6 @@ import dev.millrace.streams.kstream.EmitStrategy;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
-import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.SlidingWindows;
 import dev.millrace.streams.kstream.Suppressed;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -97,15 +97,7 @@ class AtLeastOnceTest {
                                 .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMillis(5), SPAN))
                                 .emitStrategy(FINAL)
                                 .reduce(AtLeastOnceTest::concat))),
-                new Case(
-                        "sliding windows without a cache",
-                        in -> byWindow(in.groupByKey()
-                                .windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(SPAN, SPAN))
-                                .emitStrategy(FINAL)
-                                .reduce(
-                                        AtLeastOnceTest::concat,
-                                        Materialized.<String, String>as("windows")
-                                                .withCachingDisabled()))),
+                new Case("sliding windows", AtLeastOnceTest::sliding),
                 new Case(
                         "timers before final results",
                         in -> byWindow(tumbling(delayed(in)).emitStrategy(FINAL).reduce(AtLeastOnceTest::concat))),
@@ -116,15 +108,23 @@ class AtLeastOnceTest {
     @MethodSource("cases")
     void crashes_lose_no_result(Case tested) {
         for (int seed = 0; seed < SEEDS; seed++) {
-            Map<String, List<String>> expected = run(tested, seed, 0);
-            Map<String, List<String>> actual = run(tested, seed, 25);
+            Map<String, Set<String>> expected = run(tested, seed, 0);
+            Map<String, Set<String>> actual = run(tested, seed, 25);
 
             assertThat(expected).isNotEmpty();
             for (var result : expected.entrySet()) {
-                assertThat(actual.getOrDefault(result.getKey(), List.of()))
+                assertThat(actual.getOrDefault(result.getKey(), Set.of()))
                         .as("%s, seed %d, key %s", tested, seed, result.getKey())
                         .containsAll(result.getValue());
             }
+        }
+    }
+
+    @Test
+    void crashes_leave_each_sliding_window_with_its_own_records() {
+        var tested = new Case("sliding windows", AtLeastOnceTest::sliding);
+        for (int seed = 0; seed < 3 * SEEDS; seed++) {
+            assertThat(run(tested, seed, 25)).as("seed %d", seed).isEqualTo(run(tested, seed, 0));
         }
     }
 
@@ -145,7 +145,7 @@ class AtLeastOnceTest {
         assertThat(task.orderedCommit().hasChanges()).isFalse();
     }
 
-    private static Map<String, List<String>> run(Case tested, int seed, int crashPercent) {
+    private static Map<String, Set<String>> run(Case tested, int seed, int crashPercent) {
         var builder = new StreamsBuilder();
         write(tested.operators.apply(read(builder, "in")), "out");
         var input = new Random(seed);
@@ -159,10 +159,10 @@ class AtLeastOnceTest {
             }
         }
         task.endInput();
-        var words = new HashMap<String, List<String>>();
+        var words = new HashMap<String, Set<String>>();
         task.read("out")
-                .forEach(
-                        record -> words.put(record.key(), List.of(record.value().split(" "))));
+                .forEach(record -> words.put(
+                        record.key(), Set.copyOf(List.of(record.value().split(" ")))));
         return words;
     }
 
@@ -173,6 +173,13 @@ class AtLeastOnceTest {
                         (left, right) -> left + "+" + right,
                         JoinWindows.ofTimeDifferenceAndGrace(SPAN, SPAN));
         return each(pairs.onUnmatched(alone -> write(each(alone), "out")));
+    }
+
+    private static KStream<String, String> sliding(KStream<String, String> in) {
+        return byWindow(in.groupByKey()
+                .windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(SPAN, SPAN))
+                .emitStrategy(FINAL)
+                .reduce(AtLeastOnceTest::concat));
     }
 
     private static KStream<String, String> delayed(KStream<String, String> in) {

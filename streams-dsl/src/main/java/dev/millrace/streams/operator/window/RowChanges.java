@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator.window;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.millrace.streams.state.SegmentedStore;
 import dev.millrace.streams.state.TimedRow;
 import java.util.Iterator;
@@ -13,8 +11,8 @@ import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of a store, and combines the changes of each row until a flush. They go to the changelog then, and downstream too unless
- * there is no cache: without one, each change goes downstream at once, and each record ends with a flush.
+ * Writes the rows of a store, and combines the changes of each row for the operators downstream until a flush. Without a cache, each change goes
+ * downstream at once, and each record ends with a flush.
  */
 final class RowChanges {
 
@@ -34,7 +32,6 @@ final class RowChanges {
     private final int dirtyMax;
     private final Consumer<Change> downstream;
     private final Map<Id, Change> dirty = new LinkedHashMap<>();
-    private boolean logged = true;
 
     /**
      * Creates the writer of a store.
@@ -48,10 +45,10 @@ final class RowChanges {
     }
 
     void apply(Change change) {
-        if (change.after != null) {
-            store.putUnlogged(change.after);
-        } else if (change.before != null) {
-            store.removeUnlogged(change.before);
+        store.change(change.before, change.after);
+        if (dirtyMax == 0) {
+            downstream.accept(change);
+            return;
         }
         Change earlier = dirty.get(change.id);
         TimedRow before = earlier == null ? change.before : earlier.before;
@@ -62,54 +59,31 @@ final class RowChanges {
                     change.id,
                     earlier == null ? change : new Change(change.id, before, change.after, change.timestampMs));
         }
-        logged = false;
-        if (dirtyMax == 0) {
-            downstream.accept(change);
-        }
     }
 
     /** Returns the change of a row that waits to go downstream, or null. */
     @Nullable
     Change unsent(Id id) {
-        return dirtyMax == 0 ? null : dirty.get(id);
+        return dirty.get(id);
     }
 
     void afterRecord() {
-        if (dirty.size() > dirtyMax) {
+        if (dirtyMax == 0 || dirty.size() > dirtyMax) {
             flush(() -> false);
         }
     }
 
     /** Returns false if the time was up before all changes were sent. */
     boolean flush(BooleanSupplier timeIsUp) {
-        if (!logged) {
-            log();
-            logged = true;
-        }
+        store.flush();
         for (Iterator<Change> changes = dirty.values().iterator(); changes.hasNext(); ) {
             Change change = changes.next();
             changes.remove();
-            if (dirtyMax > 0) {
-                downstream.accept(change);
-                if (timeIsUp.getAsBoolean()) {
-                    break;
-                }
+            downstream.accept(change);
+            if (timeIsUp.getAsBoolean()) {
+                break;
             }
         }
         return dirty.isEmpty();
-    }
-
-    /** Writes tombstones last: without a transaction, a crash must not keep the deletion of a session and lose the session that replaces it. */
-    private void log() {
-        for (Change change : dirty.values()) {
-            if (change.after != null) {
-                store.log(change.after);
-            }
-        }
-        for (Change change : dirty.values()) {
-            if (change.after == null) {
-                store.logDeletion(requireNonNull(change.before));
-            }
-        }
     }
 }
