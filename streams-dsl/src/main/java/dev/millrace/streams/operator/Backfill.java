@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator;
 
-import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.plan.BackfillMark;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -67,8 +65,6 @@ public final class Backfill {
             if (row != null) {
                 receiver.accept(key, row);
             }
-        } catch (RecordFailedException | DeliveryException e) {
-            throw e;
         } catch (RuntimeException e) {
             context.processingFailed(operator, key, row == null ? null : row.value(), e);
         }

@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator;
 
-import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.errors.RecordFailedException;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -102,8 +100,6 @@ public abstract class Operator {
     private void receive(@Nullable Object key, @Nullable Object value, long timestampMs) {
         try {
             process(key, value, timestampMs);
-        } catch (RecordFailedException | DeliveryException e) {
-            throw e;
         } catch (RuntimeException e) {
             context.processingFailed(name, key, value, e);
         }
@@ -112,8 +108,6 @@ public abstract class Operator {
     private void receiveChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
         try {
             processChange(key, value, before, timestampMs);
-        } catch (RecordFailedException | DeliveryException e) {
-            throw e;
         } catch (RuntimeException e) {
             context.processingFailed(name, key, value, e);
         }

@@ -14,8 +14,11 @@ public interface OperatorContext {
     /** Counts a record that is dropped for a null key or value. */
     void droppedInvalid();
 
-    /** Applies the failure policy: throws, or counts the record and returns. */
+    /** Applies the failure policy: throws, or counts the record and returns. A failure of the task itself is thrown as it is. */
     void processingFailed(String operator, @Nullable Object key, @Nullable Object value, Exception cause);
+
+    /** Applies the policy to a function that has had the value before. The current record is not at fault, so the failure is only logged. */
+    void processingFailedAgain(String operator, Object key, @Nullable Object value, Exception cause);
 
     long wallClockMs();
 

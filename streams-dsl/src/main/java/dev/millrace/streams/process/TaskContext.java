@@ -173,8 +173,21 @@ final class TaskContext implements OperatorContext {
 
     @Override
     public void processingFailed(String operator, @Nullable Object key, @Nullable Object value, Exception cause) {
+        leaveOut(record, tolerateProcessing(operator, key, value, cause), cause);
+    }
+
+    @Override
+    public void processingFailedAgain(String operator, Object key, @Nullable Object value, Exception cause) {
+        report(tolerateProcessing(operator, key, value, cause), cause);
+    }
+
+    /** Returns the message of an operator's failure if the task may continue, and throws otherwise. */
+    private String tolerateProcessing(String operator, @Nullable Object key, @Nullable Object value, Exception cause) {
+        if (cause instanceof RecordFailedException || cause instanceof DeliveryException) {
+            throw (RuntimeException) cause;
+        }
         String what = "Operator '" + operator + "' failed";
-        respond(policy.processing(), what, remedy(key, value, cause, "processing.exception.handler"), cause);
+        return tolerate(policy.processing(), what, remedy(key, value, cause, "processing.exception.handler"), cause);
     }
 
     /**
@@ -216,18 +229,26 @@ final class TaskContext implements OperatorContext {
     }
 
     private void respond(FailureResponse response, String what, String remedy, Exception cause) {
+        leaveOut(record, tolerate(response, what, remedy, cause), cause);
+    }
+
+    private String tolerate(FailureResponse response, String what, String remedy, Exception cause) {
         String message = failure(what, record, cause);
         if (response == FailureResponse.FAIL) {
             throw new RecordFailedException(message + ". " + remedy, cause);
         }
-        leaveOut(record, message, cause);
+        return message;
+    }
+
+    private void report(String message, Exception cause) {
+        drops.failed++;
+        drops.lastFailure = message;
+        LOG.debug("Record left out: {}", message, cause);
     }
 
     private void leaveOut(@Nullable ConsumerRecord<byte[], byte[]> origin, String message, Exception cause) {
         counters.failed.increment();
-        drops.failed++;
-        drops.lastFailure = message;
-        LOG.debug("Record left out: {}", message, cause);
+        report(message, cause);
         if (policy.deadLetterTopic() != null && origin != null) {
             bury(policy.deadLetterTopic(), origin, cause);
         }

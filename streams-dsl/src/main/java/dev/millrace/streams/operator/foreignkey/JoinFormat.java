@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator.foreignkey;
 
-import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.RowFunction;
 import dev.millrace.streams.plan.ForeignKey;
 import dev.millrace.streams.state.ChangelogFormat;
 import org.apache.kafka.common.utils.Bytes;
@@ -10,21 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** Converts the keys and values in the messages of one join. The returned bytes are copies, so they may be kept. */
 final class JoinFormat {
 
-    private final KeyValueMapper<Object, Object, Object> extractor;
+    /** Gives the foreign key of a left row, or null if the row is absent or has none. */
+    final RowFunction<Bytes> foreignKeys;
+
     private final ChangelogFormat requests;
     private final ChangelogFormat responses;
 
     JoinFormat(OperatorSetup setup, ForeignKey join) {
-        this.extractor = join.extractor();
+        this.foreignKeys = new RowFunction<>(setup, (key, value) -> {
+            Object foreignKey = join.extractor().apply(key, value);
+            return foreignKey == null ? null : rightKeyBytes(foreignKey);
+        });
         this.requests = setup.format(join.requestTopic(), join.rightKeySerde(), null);
         this.responses = setup.format(join.responseTopic(), join.leftKeySerde(), join.rightValueSerde());
-    }
-
-    /** Returns the foreign key of a left row, or null if the row is absent or has none. */
-    @Nullable
-    Bytes foreignKeyOf(Object key, @Nullable Object value) {
-        Object foreignKey = value == null ? null : extractor.apply(key, value);
-        return foreignKey == null ? null : rightKeyBytes(foreignKey);
     }
 
     Bytes leftKeyBytes(Object key) {

@@ -49,8 +49,8 @@ final class RequestOperator extends Operator {
 
     @Override
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
-        Bytes previous = format.foreignKeyOf(key, before);
-        Bytes next = format.foreignKeyOf(key, value);
+        Bytes previous = format.foreignKeys.ofKnown(key, before);
+        Bytes next = format.foreignKeys.ofNew(key, value);
         Bytes rowKey = format.leftKeyBytes(key);
         int version = RecentVersions.of(value);
         boolean leaves = previous != null && !previous.equals(next);

@@ -54,7 +54,7 @@ final class ResultOperator extends ToTableOperator {
         Object key = format.readLeftKey(rowKey);
         TableLookup.Found row = leftRows.find(key);
         Object value = row == null ? null : row.value();
-        if (!Objects.equals(format.foreignKeyOf(key, value), response.foreignKey())) {
+        if (!Objects.equals(format.foreignKeys.ofKnown(key, value), response.foreignKey())) {
             return;
         }
         Object partner = format.readRightValue(response.value());
@@ -65,9 +65,15 @@ final class ResultOperator extends ToTableOperator {
         }
     }
 
+    /** Returns null if the policy skips a failure, which deletes the outdated result. */
     @SuppressWarnings("NullAway") // The joiner of a left join receives null for a missing row.
-    private Object join(Object key, Object value, @Nullable Object partner) {
-        return joiner.apply(key, value, partner);
+    private @Nullable Object join(Object key, Object value, @Nullable Object partner) {
+        try {
+            return joiner.apply(key, value, partner);
+        } catch (RuntimeException e) {
+            context.processingFailed(name, key, value, e);
+            return null;
+        }
     }
 
     private boolean hasResult(Object key) {

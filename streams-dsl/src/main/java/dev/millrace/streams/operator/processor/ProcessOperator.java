@@ -1,7 +1,6 @@
 package dev.millrace.streams.operator.processor;
 
 import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.operator.Idleness;
@@ -119,8 +118,6 @@ public final class ProcessOperator extends Operator {
         setTimestampMs(Math.max(0, time.streamTime().timeMs()));
         try {
             callback.run();
-        } catch (RecordFailedException | DeliveryException e) {
-            throw e;
         } catch (RuntimeException e) {
             context.processingFailed(name, null, null, e);
         }

@@ -5,6 +5,7 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.state.StateEntry;
+import org.jspecify.annotations.Nullable;
 
 /** Aggregates the rows of a table by group: subtracts the old value of a change and adds the new one, in one update. */
 final class AggregateChangesOperator extends StoredTable {
@@ -27,11 +28,21 @@ final class AggregateChangesOperator extends StoredTable {
         Object aggregate = store.value(entry);
         long newestMs = aggregate == null ? timestampMs : Math.max(timestampMs, entry.timestampMs());
         if (change.before() != null && aggregate != null) {
-            aggregate = subtractor.apply(key, change.before(), aggregate);
+            aggregate = apply(subtractor, key, change.before(), aggregate);
         }
         if (change.value() != null) {
-            aggregate = adder.apply(key, change.value(), aggregate);
+            aggregate = apply(adder, key, change.value(), aggregate);
         }
         store.update(entry, aggregate, newestMs);
+    }
+
+    /** If the policy skips a failure, the other value of the change still counts. */
+    private @Nullable Object apply(Fold half, Object key, Object value, @Nullable Object aggregate) {
+        try {
+            return half.apply(key, value, aggregate);
+        } catch (RuntimeException e) {
+            context.processingFailed(name, key, value, e);
+            return aggregate;
+        }
     }
 }

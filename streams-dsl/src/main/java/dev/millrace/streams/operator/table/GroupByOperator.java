@@ -1,9 +1,9 @@
 package dev.millrace.streams.operator.table;
 
 import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
+import dev.millrace.streams.operator.RowFunction;
 import dev.millrace.streams.plan.TableStep;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Turns the change of a row into records for its old and its new group: one record if they are the same. */
 final class GroupByOperator extends Operator {
 
-    private final KeyValueMapper<Object, Object, KeyValue<?, ?>> selector;
+    private final RowFunction<KeyValue<?, ?>> selector;
     private final ChangeFormat format;
 
     GroupByOperator(OperatorSetup setup, TableStep.GroupBy step) {
         super(setup);
-        this.selector = step.selector();
+        this.selector = new RowFunction<>(
+                setup, (key, value) -> complete(step.selector().apply(key, value)));
         this.format = new ChangeFormat(setup, step.topic());
         setup.parentTable(0).sendOldValues(true);
     }
@@ -28,8 +29,8 @@ final class GroupByOperator extends Operator {
 
     @Override
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
-        KeyValue<?, ?> added = select(key, value);
-        KeyValue<?, ?> removed = select(key, before);
+        KeyValue<?, ?> added = selector.ofNew(key, value);
+        KeyValue<?, ?> removed = selector.ofKnown(key, before);
         if (added != null && removed != null && Objects.deepEquals(added.key, removed.key)) {
             send(added.key, format.write(added.value, removed.value), timestampMs);
             return;
@@ -42,15 +43,9 @@ final class GroupByOperator extends Operator {
         }
     }
 
-    /** Returns null if the row is in no group. If the policy skips a failure, the other value of the change still counts. */
-    private @Nullable KeyValue<?, ?> select(Object key, @Nullable Object value) {
-        try {
-            KeyValue<?, ?> pair = value == null ? null : selector.apply(key, value);
-            return pair == null || pair.key == null || pair.value == null ? null : pair;
-        } catch (RuntimeException e) {
-            context.processingFailed(name, key, value, e);
-            return null;
-        }
+    /** Returns null if the row is in no group. */
+    private static @Nullable KeyValue<?, ?> complete(@Nullable KeyValue<?, ?> pair) {
+        return pair == null || pair.key == null || pair.value == null ? null : pair;
     }
 
     private void send(Object group, byte @Nullable [] change, long timestampMs) {

@@ -1,8 +1,8 @@
 package dev.millrace.streams.operator.table;
 
-import dev.millrace.streams.kstream.Predicate;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.PendingChanges;
+import dev.millrace.streams.operator.RowFunction;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.TableStep;
@@ -12,22 +12,21 @@ import org.jspecify.annotations.Nullable;
 final class TableFilterOperator extends TableOperator {
 
     private final TableOperator parent;
-    private final Predicate<Object, Object> predicate;
-    private final boolean passWhen;
+    private final RowFunction<Object> filter;
     private boolean hasOldValues;
 
     TableFilterOperator(OperatorSetup setup, TableStep.Filter step) {
         super(setup);
         this.parent = setup.parentTable(0);
-        this.predicate = step.predicate();
-        this.passWhen = step.passWhen();
+        this.filter = new RowFunction<>(
+                setup, (key, value) -> step.predicate().test(key, value) == step.passWhen() ? value : null);
         this.hasOldValues = parent.sendOldValues(false);
     }
 
     @Override
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
-        Object passed = passes(key, value) ? value : null;
-        Object passedBefore = hasOldValues && passes(key, before) ? before : null;
+        Object passed = filter.ofNew(key, value);
+        Object passedBefore = hasOldValues ? filter.ofKnown(key, before) : null;
         if (passed != null || passedBefore != null || !hasOldValues) {
             forwardChange(key, passed, passedBefore, timestampMs);
         }
@@ -41,19 +40,11 @@ final class TableFilterOperator extends TableOperator {
 
     @Override
     public TableLookup lookup() {
-        TableLookup rows = parent.lookup();
-        return key -> {
-            TableLookup.Found row = rows.find(key);
-            return row != null && passes(key, row.value()) ? row : null;
-        };
+        return filter.over(parent.lookup());
     }
 
     @Override
     public PendingChanges pendingChanges() {
-        return parent.pendingChanges().mapValues((key, value) -> passes(key, value) ? value : null);
-    }
-
-    private boolean passes(Object key, @Nullable Object value) {
-        return value != null && predicate.test(key, value) == passWhen;
+        return parent.pendingChanges().mapValues(filter::ofKnown);
     }
 }

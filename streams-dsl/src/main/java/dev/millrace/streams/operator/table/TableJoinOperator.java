@@ -1,7 +1,5 @@
 package dev.millrace.streams.operator.table;
 
-import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.kstream.ValueJoinerWithKey;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Operator;
@@ -93,7 +91,8 @@ final class TableJoinOperator extends TableOperator implements PendingChanges {
             return;
         }
         Object previous = sendsOldValues || (silent && ahead) ? sentResult(key, known) : null;
-        Object result = side == left ? join(key, value, valueOf(partner)) : join(key, valueOf(partner), value);
+        Object result =
+                side == left ? join(key, value, valueOf(partner), true) : join(key, valueOf(partner), value, true);
         long timestampMs = partner == null ? changeMs : Math.max(changeMs, partner.timestampMs());
         // Both rows are gone. Unless it is an inner join, the change of the other side deletes the result.
         boolean postponed = silent && previous != null && left.outer;
@@ -110,19 +109,37 @@ final class TableJoinOperator extends TableOperator implements PendingChanges {
     private @Nullable Object sentResult(Object key, @Nullable Early known) {
         return known != null
                 ? known.result()
-                : join(key, left.sentValue(key, left.changes.find(key)), right.sentValue(key, right.changes.find(key)));
+                : join(
+                        key,
+                        left.sentValue(key, left.changes.find(key)),
+                        right.sentValue(key, right.changes.find(key)),
+                        false);
     }
 
+    /**
+     * Returns the result of two rows. If the policy skips a failure there is none, as for a {@link RowFunction}.
+     *
+     * @param isNew whether one of the rows has just changed
+     */
     @SuppressWarnings("NullAway") // The joiner receives null for a missing row.
-    private @Nullable Object join(Object key, @Nullable Object leftValue, @Nullable Object rightValue) {
+    private @Nullable Object join(Object key, @Nullable Object leftValue, @Nullable Object rightValue, boolean isNew) {
         boolean hasResult = leftValue != null ? rightValue != null || left.outer : rightValue != null && right.outer;
-        return hasResult ? joiner.apply(key, leftValue, rightValue) : null;
+        try {
+            return hasResult ? joiner.apply(key, leftValue, rightValue) : null;
+        } catch (RuntimeException e) {
+            if (isNew) {
+                context.processingFailed(name, key, leftValue, e);
+            } else {
+                context.processingFailedAgain(name, key, leftValue, e);
+            }
+            return null;
+        }
     }
 
     private @Nullable Found presentRow(Object key) {
         Found leftRow = left.rows.find(key);
         Found rightRow = right.rows.find(key);
-        Object result = join(key, valueOf(leftRow), valueOf(rightRow));
+        Object result = join(key, valueOf(leftRow), valueOf(rightRow), false);
         return result == null ? null : new Found(result, Math.max(timeOf(leftRow), timeOf(rightRow)));
     }
 
@@ -147,8 +164,6 @@ final class TableJoinOperator extends TableOperator implements PendingChanges {
             if (!Objects.deepEquals(result, known.result())) {
                 forwardChange(key, result, sendsOldValues ? known.result() : null, known.timestampMs());
             }
-        } catch (RecordFailedException | DeliveryException e) {
-            throw e;
         } catch (RuntimeException e) {
             context.processingFailed(name, key, known.result(), e);
         }

@@ -3,6 +3,7 @@ package dev.millrace.streams.operator.table;
 import dev.millrace.streams.kstream.ValueMapperWithKey;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.PendingChanges;
+import dev.millrace.streams.operator.RowFunction;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import org.jspecify.annotations.Nullable;
@@ -12,17 +13,24 @@ final class TableMapValuesOperator extends TableOperator {
 
     private final TableOperator parent;
     private final ValueMapperWithKey<Object, Object, Object> mapper;
+    private final RowFunction<Object> rows;
     private boolean sendsOldValues;
 
     TableMapValuesOperator(OperatorSetup setup, ValueMapperWithKey<Object, Object, Object> mapper) {
         super(setup);
         this.parent = setup.parentTable(0);
         this.mapper = mapper;
+        this.rows = new RowFunction<>(setup, mapper::apply);
     }
 
     @Override
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
-        forwardChange(key, mapped(key, value), sendsOldValues ? mapped(key, before) : null, timestampMs);
+        if (sendsOldValues) {
+            forwardChange(key, rows.ofNew(key, value), rows.ofKnown(key, before), timestampMs);
+        } else {
+            // Nothing is retracted later, so a failure skips the change, as it skips a record of a stream.
+            forwardChange(key, value == null ? null : mapper.apply(key, value), null, timestampMs);
+        }
     }
 
     @Override
@@ -33,20 +41,11 @@ final class TableMapValuesOperator extends TableOperator {
 
     @Override
     public TableLookup lookup() {
-        TableLookup rows = parent.lookup();
-        return key -> {
-            TableLookup.Found row = rows.find(key);
-            Object value = row == null ? null : mapped(key, row.value());
-            return row == null || value == null ? null : new TableLookup.Found(value, row.timestampMs());
-        };
+        return rows.over(parent.lookup());
     }
 
     @Override
     public PendingChanges pendingChanges() {
-        return parent.pendingChanges().mapValues(mapper::apply);
-    }
-
-    private @Nullable Object mapped(Object key, @Nullable Object value) {
-        return value == null ? null : mapper.apply(key, value);
+        return parent.pendingChanges().mapValues(rows::ofKnown);
     }
 }
