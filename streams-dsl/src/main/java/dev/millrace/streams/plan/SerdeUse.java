@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.topic.RecordSerde;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,12 @@ public record SerdeUse(String operator, String part, String place, String option
     }
 
     public String cannotWrite(@Nullable Object given) {
-        return "Operator '" + operator + "' can't write the " + part + " for " + place + ": " + name() + " was given "
-                + typeOf(given);
+        return "Operator '" + operator + "' can't write the " + part + " for " + place + received(typeOf(given));
     }
 
     public String cannotRead(byte[] given) {
         return "Operator '" + operator + "' can't read the " + part + " from " + place
-                + (serde instanceof RecordSerde ? "" : ": " + name() + " was given " + given.length + " bytes");
+                + received(given.length + " bytes");
     }
 
     public String remedy() {
@@ -41,6 +41,13 @@ public record SerdeUse(String operator, String part, String place, String option
     /** Returns the type of a key or value for error messages. */
     public static String typeOf(@Nullable Object given) {
         return given == null ? "null" : given.getClass().getTypeName();
+    }
+
+    /** Names the serde and its input, unless the library has chosen the serde. */
+    private String received(String input) {
+        return serde instanceof RecordSerde || serde instanceof InferredSerde
+                ? ""
+                : ": " + name() + " was given " + input;
     }
 
     private String name() {

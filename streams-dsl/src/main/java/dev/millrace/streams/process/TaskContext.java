@@ -10,6 +10,7 @@ import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.record.UnfitValueException;
+import dev.millrace.streams.record.json.NotJsonException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -155,7 +156,7 @@ final class TaskContext implements OperatorContext {
         respond(
                 policy.deserialization(),
                 serde.cannotRead(given),
-                "If the topic has another format, " + serde.remedy() + ". " + leavingOut(DESERIALIZATION),
+                remedy("If the topic has another format", serde, cause, DESERIALIZATION),
                 cause);
     }
 
@@ -202,8 +203,7 @@ final class TaskContext implements OperatorContext {
                 serde.cannotWrite(given),
                 wrongType
                         ? "To mend it, " + serde.remedy() + "."
-                        : "If the serde is the wrong one, " + serde.remedy() + ". "
-                                + leavingOut("production.exception.handler"),
+                        : remedy("If the serde is the wrong one", serde, cause, "production.exception.handler"),
                 cause);
     }
 
@@ -224,8 +224,10 @@ final class TaskContext implements OperatorContext {
         return "Fix the cause, or drop such records: " + setting + "=log-and-continue.";
     }
 
-    private static String leavingOut(String setting) {
-        return "If only some records are bad, drop them: " + setting + "=log-and-continue.";
+    /** Returns the remedy for a serde's failure. A value that does not fit its Java type comes with its own remedy. */
+    private static String remedy(String condition, SerdeUse serde, Exception cause, String setting) {
+        String otherSerde = cause instanceof UnfitValueException ? "" : condition + ", " + serde.remedy() + ". ";
+        return otherSerde + "If only some records are bad, drop them: " + setting + "=log-and-continue.";
     }
 
     private void respond(FailureResponse response, String what, String remedy, Exception cause) {
@@ -258,7 +260,8 @@ final class TaskContext implements OperatorContext {
         String position = origin == null
                 ? "task=" + taskId + " between its input records"
                 : "topic=" + origin.topic() + " partition=" + origin.partition() + " offset=" + origin.offset();
-        return what + ", " + position + ": " + (cause instanceof UnfitValueException ? cause.getMessage() : cause);
+        boolean explained = cause instanceof UnfitValueException || cause instanceof NotJsonException;
+        return what + ", " + position + ": " + (explained ? cause.getMessage() : cause);
     }
 
     private void bury(String topic, ConsumerRecord<byte[], byte[]> current, Exception cause) {

@@ -16,7 +16,7 @@ public final class Containers {
 
     private Containers() {}
 
-    /** Returns an empty collection of a type, or null if the type is no known collection. */
+    /** Returns an empty collection of a type, or null if the type is not a known collection. */
     @SuppressWarnings("JdkObsolete") // The program has asked for a LinkedList.
     public static @Nullable Collection<Object> collection(Class<?> type) {
         if (type.isAssignableFrom(ArrayList.class)) {
@@ -31,7 +31,7 @@ public final class Containers {
         return type == ArrayDeque.class ? new ArrayDeque<>() : null;
     }
 
-    /** Returns an empty map of a type, or null if the type is no known map. */
+    /** Returns an empty map of a type, or null if the type is not a known map. */
     public static @Nullable Map<Object, Object> map(Class<?> type) {
         if (type.isAssignableFrom(LinkedHashMap.class)) {
             return new LinkedHashMap<>();

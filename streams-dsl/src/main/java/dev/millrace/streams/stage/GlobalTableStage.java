@@ -50,6 +50,10 @@ record GlobalTableStage<K, V>(
             Class<?> keyOrigin,
             @Nullable String storeName) {
         String name = topic + "-global";
+        if (graph.hasOperator(name)) {
+            throw new TopologyException(
+                    "Topic '" + topic + "' is read as two global tables: use the first one twice, or copy the topic.");
+        }
         PlanNode source = graph.add(
                 name + "-source",
                 new Step.Source(List.of(topic), consumed.keySerde(), consumed.valueSerde(), ANY_TIME));

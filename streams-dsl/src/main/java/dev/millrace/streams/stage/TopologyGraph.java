@@ -130,6 +130,10 @@ public final class TopologyGraph {
         return node;
     }
 
+    boolean hasOperator(String name) {
+        return byName.containsKey(name);
+    }
+
     /** Returns the node that writes a store, or null. */
     @Nullable
     PlanNode ownerOf(String store) {

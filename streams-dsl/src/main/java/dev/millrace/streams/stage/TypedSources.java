@@ -135,6 +135,10 @@ public final class TypedSources {
             Materialized<K, V> materialized,
             KeyValueMapper<S, V, K> keys) {
         String name = consumed.name() != null ? consumed.name() : topic + "-table";
+        if (consumed.name() == null && graph.hasOperator(name)) {
+            throw new TopologyException("Topic '" + topic
+                    + "' is read as two tables: use the first one twice, or name the second with Consumed.as().");
+        }
         Materialized<K, V> kept =
                 Options.withSerdes(materialized, InferredSerde.placeholder(), InferredSerde.placeholder());
         PlanNode source = graph.typedSource(topic, consumed.withName(name + "-source"));

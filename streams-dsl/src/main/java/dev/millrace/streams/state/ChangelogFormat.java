@@ -2,6 +2,7 @@ package dev.millrace.streams.state;
 
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.UnfitValueException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -107,6 +108,9 @@ public final class ChangelogFormat {
     /** Always fails the task: a serde that doesn't fit refuses all records, so dropping one would not help. */
     private static RecordFailedException failed(String message, SerdeUse serde, RuntimeException cause) {
         return new RecordFailedException(
-                message + " (" + cause.getMessage() + "). To mend it, " + serde.remedy() + ".", cause);
+                cause instanceof UnfitValueException
+                        ? message + ": " + cause.getMessage() + "."
+                        : message + " (" + cause.getMessage() + "). To mend it, " + serde.remedy() + ".",
+                cause);
     }
 }

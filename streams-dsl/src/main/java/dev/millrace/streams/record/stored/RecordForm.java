@@ -1,11 +1,14 @@
 package dev.millrace.streams.record.stored;
 
+import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.RecordClass;
 import dev.millrace.streams.record.UnfitValueException;
 import java.lang.reflect.Array;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
@@ -71,8 +74,20 @@ final class RecordForm implements NamedForm {
         var crc = new CRC32();
         crc.update(component.getName().getBytes(StandardCharsets.UTF_8));
         DeclaredType declared = DeclaredType.of(type).resolve(component.getGenericType());
+        requireReadable(declared, index);
         // The lowest bit is set, so that the first byte of an id is never END.
         return new Field((int) crc.getValue() | 1, index, declared, Widening.isIntegral(declared.boxed()));
+    }
+
+    /** Refuses a collection or map that could be written, but not created again when it is read. */
+    private void requireReadable(DeclaredType declared, int index) {
+        Class<?> raw = declared.raw();
+        if ((Collection.class.isAssignableFrom(raw) && Containers.collection(raw) == null)
+                || (Map.class.isAssignableFrom(raw) && Containers.map(raw) == null)) {
+            throw new UnfitValueException("the type " + declared + " can't be stored: declare a List, Set or Map")
+                    .at(recordClass.nameOf(index));
+        }
+        declared.arguments().forEach(argument -> requireReadable(argument, index));
     }
 
     private static @Nullable Object absentValue(Class<?> type) {

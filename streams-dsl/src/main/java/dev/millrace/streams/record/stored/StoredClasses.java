@@ -74,7 +74,7 @@ public final class StoredClasses {
             }
         }
         throw new UnfitValueException(
-                "the stored class " + name + " is gone, or is no record or enum: restore it under this name"
+                "the stored class " + name + " is gone, or is not a record or enum: restore it under this name"
                         + StoredReader.OR_START_OVER,
                 failure);
     }

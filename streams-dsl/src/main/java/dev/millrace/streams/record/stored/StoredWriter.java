@@ -137,8 +137,9 @@ final class StoredWriter implements Serializer<Object> {
             out.writeByte(Tag.OPTIONAL);
             write(optional.orElse(null), out, depth);
         } else {
-            throw new UnfitValueException(value.getClass().getTypeName()
-                    + " is no record, enum, collection or basic type: use one of these, or give the operator a serde");
+            throw new UnfitValueException(
+                    value.getClass().getTypeName()
+                            + " is not a record, enum, collection or basic type: use one of these, or give the operator a serde");
         }
     }
 

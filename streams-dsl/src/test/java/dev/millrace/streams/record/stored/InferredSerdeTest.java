@@ -250,7 +250,7 @@ class InferredSerdeTest {
     void loads_only_records_and_enums() {
         byte[] bytes = renamed(write(values, Month.MAY), "java.time.Month", "java.time.Clock");
         assertThatThrownBy(() -> read(values, bytes))
-                .hasMessageContaining("java.time.Clock is gone, or is no record or enum");
+                .hasMessageContaining("java.time.Clock is gone, or is not a record or enum");
     }
 
     @Test
@@ -266,7 +266,7 @@ class InferredSerdeTest {
     @Test
     void names_the_component_with_a_type_that_it_cannot_store() {
         assertThatThrownBy(() -> write(values, new Pair<>(1, new StringBuilder())))
-                .hasMessageStartingWith("Pair.second: java.lang.StringBuilder is no record");
+                .hasMessageStartingWith("Pair.second: java.lang.StringBuilder is not a record");
     }
 
     @Test
