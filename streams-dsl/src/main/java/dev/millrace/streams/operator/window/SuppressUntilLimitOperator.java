@@ -16,6 +16,7 @@ import dev.millrace.streams.state.TimedCursor;
 import dev.millrace.streams.state.TimedRow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
@@ -34,6 +35,9 @@ final class SuppressUntilLimitOperator extends TableOperator {
 
     /** No held row has an earlier time. */
     private long earliestMs;
+
+    /** The change that has arrived last. The parent may still be forwarding it to its other children. */
+    private @Nullable TimedRow arrived;
 
     private record Held(byte @Nullable [] sent, byte @Nullable [] latest) {
 
@@ -72,6 +76,7 @@ final class SuppressUntilLimitOperator extends TableOperator {
         long sinceMs = held == null ? timestampMs : held.timeMs();
         var row = new TimedRow(keyBytes, sinceMs, 0, TimedRow.content(timestampMs, values.encode()));
         buffer.put(row);
+        arrived = row;
         use.replace(held, row);
         earliestMs = Math.min(earliestMs, sinceMs);
         sendUntil(clock.closeTimeMs(), () -> false);
@@ -150,17 +155,24 @@ final class SuppressUntilLimitOperator extends TableOperator {
         TableLookup rows = parent.lookup();
         PendingChanges changes = parent.pendingChanges();
         return key -> {
-            TimedRow held = find(buffer.keyBytes(key));
+            byte[] keyBytes = buffer.keyBytes(key);
+            TimedRow held = find(keyBytes);
             if (held != null) {
-                return withoutTime(valueOf(Held.of(held).sent));
+                return found(valueOf(Held.of(held).sent), EventClock.UNKNOWN);
             }
             PendingChanges.Pending pending = changes.find(key);
-            return pending != null && pending.cached() ? withoutTime(pending.before()) : rows.find(key);
+            if (pending == null) {
+                return rows.find(key);
+            }
+            TimedRow last = arrived;
+            return last != null && Arrays.equals(last.key(), keyBytes)
+                    ? found(valueOf(Held.of(last).latest), last.timestampMs())
+                    : found(pending.before(), EventClock.UNKNOWN);
         };
     }
 
-    private static TableLookup.@Nullable Found withoutTime(@Nullable Object value) {
-        return value == null ? null : new TableLookup.Found(value, EventClock.UNKNOWN);
+    private static TableLookup.@Nullable Found found(@Nullable Object value, long timestampMs) {
+        return value == null ? null : new TableLookup.Found(value, timestampMs);
     }
 
     @Override

@@ -13,7 +13,9 @@ import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.Suppressed.BufferConfig;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
+import dev.millrace.streams.operator.table.TableFixture;
 import dev.millrace.streams.testing.TopologyDriver;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class SuppressionTest {
@@ -98,5 +100,18 @@ class SuppressionTest {
         assertThatThrownBy(() -> table.suppress(UNTIL_CLOSED))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("untilTimeLimit");
+    }
+
+    @Test
+    void a_join_does_not_see_a_change_that_has_yet_to_reach_the_buffer() {
+        try (var test = new TableFixture()) {
+            KTable<String, String> rows = test.table("rows");
+            KTable<String, String> early = rows.mapValues(value -> value);
+            KTable<String, String> held = rows.suppress(
+                    Suppressed.untilTimeLimit(Duration.ofMillis(10), Suppressed.BufferConfig.unbounded()));
+            test.start(early.leftJoin(held, (present, sent) -> present + "/" + sent), 1);
+            test.put("rows", "a", "1");
+            assertThat(test.changes()).containsExactly("a=1/null");
+        }
     }
 }
