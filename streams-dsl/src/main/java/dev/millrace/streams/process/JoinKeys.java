@@ -4,6 +4,7 @@ import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.record.stored.InferredSerde;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,18 +14,23 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
- * Refuses a join whose sides are partitioned by different bytes of their keys. It would miss most matches without a word.
+ * Refuses a join, or a store of merged streams, whose inputs are partitioned by different bytes of their keys. Equal keys would not meet.
  * Only a task can tell, since the default serde decides whether a repartition topic uses the inferred one.
  */
 final class JoinKeys {
 
     private JoinKeys() {}
 
-    static void check(PlanNode join, Defaults defaults) {
+    static void check(PlanNode node, Defaults defaults) {
+        Step step = node.step();
+        // A processor may ignore the keys.
+        if (!step.isJoin() && (step.stores().isEmpty() || step instanceof StreamStep.RunProcessor)) {
+            return;
+        }
         var sources = new ArrayList<Step.Source>();
         var seen = new HashSet<PlanNode>();
-        collect(join, seen, sources);
-        join.step().lookups().forEach(table -> collect(table, seen, sources));
+        collect(node, seen, sources);
+        step.lookups().forEach(table -> collect(table, seen, sources));
         Step.Source inferred = null;
         Step.Source other = null;
         for (Step.Source source : sources) {
@@ -36,10 +42,11 @@ final class JoinKeys {
             }
         }
         if (inferred != null && other != null) {
-            throw new TopologyException("Join '" + join.name() + "' would miss matches: the keys of " + other.topics()
-                    + " have a serde, and those of " + inferred.topics()
-                    + " have the inferred one. Read both sides as classes, "
-                    + "or give both the same key serde (Grouped, Repartitioned or Materialized).");
+            throw new TopologyException(
+                    "Operator '" + node.name() + "' would miss matches: the keys of " + other.topics()
+                            + " have a serde, and those of " + inferred.topics()
+                            + " have the inferred one. Read both as classes, "
+                            + "or give both the same key serde (Grouped, Repartitioned or Materialized).");
         }
     }
 

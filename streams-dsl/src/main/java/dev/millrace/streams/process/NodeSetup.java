@@ -91,9 +91,7 @@ final class NodeSetup implements OperatorSetup {
             operator = setupOf(node.parents().get(0)).sideOutput(stream.side());
             return operator;
         }
-        if (node.step().isJoin()) {
-            JoinKeys.check(node, blueprint.defaults());
-        }
+        JoinKeys.check(node, blueprint.defaults());
         Operator built = create(node.step());
         for (int index = 0; index < node.parents().size(); index++) {
             setupOf(node.parents().get(index)).operator().addChild(built.input(index));

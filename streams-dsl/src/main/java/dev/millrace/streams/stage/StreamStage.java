@@ -125,7 +125,9 @@ class StreamStage<K, V> implements KStream<K, V> {
         }
         String name = graph.nameOr(named, "KSTREAM-MERGE-");
         PlanNode merged = graph.add(name, new StreamStep.PassThrough(), node, that.node);
-        return new StreamStage<>(graph, merged, null, null, keyChanged || that.keyChanged);
+        boolean partitionedAlike = hasWindowsApart() == that.hasWindowsApart()
+                && !TableKeys.differ(TableKeys.partitioningSerde(node), TableKeys.partitioningSerde(that.node));
+        return new StreamStage<>(graph, merged, null, null, keyChanged || that.keyChanged || !partitionedAlike);
     }
 
     @Override

@@ -2,20 +2,24 @@ package dev.millrace.streams.stage;
 
 import static dev.millrace.streams.operator.table.TableFixture.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
+import dev.millrace.streams.kstream.Repartitioned;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.operator.table.TableFixture;
+import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.serde.WindowedSerde;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +98,45 @@ class TableKeysTest {
                 .join(queries, ranked -> ranked.key().key(), (ranked, query) -> ranked.value());
         var others = queries.topN(1, (key, query) -> key, Comparator.<String>naturalOrder());
         assertAllMatch(named.join(others, (count, other) -> count), "queries", "visits");
+    }
+
+    @Test
+    void the_stream_of_the_aggregates_is_grouped_with_a_merged_stream_of_windowed_keys() {
+        KStream<Windowed<String>, Long> others =
+                queries().mapValues(query -> 1L).repartition();
+        assertAllMatch(
+                counts.toStream()
+                        .merge(others)
+                        .groupByKey()
+                        .count()
+                        .filter((key, count) -> count == 2)
+                        .mapValues(count -> 1L),
+                "visits",
+                "queries");
+    }
+
+    @Test
+    void merged_streams_are_grouped_although_only_one_has_a_key_serde() {
+        assertAllMatch(countsOfBoth(Repartitioned.with(InferredSerde.placeholder(), TEXT)), "numbers", "others");
+    }
+
+    @Test
+    void merged_streams_are_refused_if_only_the_task_can_tell_that_their_partitions_differ() {
+        assertThatThrownBy(() -> test.start(countsOfBoth(Repartitioned.with(null, TEXT)), 4))
+                .hasMessageContaining("give both the same key serde");
+    }
+
+    private KTable<Integer, Long> countsOfBoth(Repartitioned<Integer, String> second) {
+        KStream<Integer, String> one = numbered("numbers").repartition(Repartitioned.with(Serdes.Integer(), TEXT));
+        return one.merge(numbered("others").repartition(second))
+                .groupByKey()
+                .count()
+                .filter((key, count) -> count == 2)
+                .mapValues(count -> 1L);
+    }
+
+    private KStream<Integer, String> numbered(String topic) {
+        return test.builder.stream(topic, Consumed.with(TEXT, TEXT)).selectKey((key, value) -> KEYS.indexOf(key));
     }
 
     private void assertAllMatch(KTable<?, Long> joined, String firstTopic, String secondTopic) {
