@@ -93,19 +93,6 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
         return found;
     }
 
-    /** Returns how often, at most, a record is held back and then sent to a topic of this flow. */
-    public int holdersInSeries() {
-        var counts = new HashMap<String, Integer>();
-        feeds.forEach((topic, feed) -> counts.put(
-                topic,
-                feed.topics().stream()
-                                .mapToInt(above -> counts.getOrDefault(above, 0))
-                                .max()
-                                .orElse(0)
-                        + (feed.holders().isEmpty() ? 0 : 1)));
-        return counts.values().stream().max(Integer::compare).orElse(0);
-    }
-
     /** Returns whether the results of an operator that holds them back go to a topic of this flow. */
     public boolean isFedBy(String holder) {
         return feeds.values().stream().flatMap(feed -> feed.holders().stream()).anyMatch(each -> each.name()

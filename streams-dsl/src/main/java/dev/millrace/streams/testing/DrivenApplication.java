@@ -177,7 +177,8 @@ final class DrivenApplication {
 
     /** Closes windows by the rules of an application, except that the results of one round don't end the idle time of the next. */
     private void closeWindows(long asOfMs, Map<StreamTask, Long> lastRecordMs) {
-        for (int round = 0; round <= inputs.flow().holdersInSeries(); round++) {
+        var before = new HashMap<TopicPartition, OffsetAndMetadata>();
+        while (true) {
             commit();
             if (hasOpenCalls()) {
                 return;
@@ -185,6 +186,10 @@ final class DrivenApplication {
             var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
             var ends = new HashMap<TopicPartition, Long>();
             tasks.forEach(task -> task.describe(committed, ends));
+            if (committed.equals(before)) {
+                return; // The last round has moved no offset and no mark.
+            }
+            before = committed;
             var catchUp = new CatchUp(inputs.flow());
             catchUp.onOffsets(asOfMs, committed, ends);
             tasks().forEach(task ->

@@ -44,7 +44,10 @@ final class StoredTables implements Tables {
     public ByteTable open(@Nullable String changelog, TableOwner owner) {
         String name = changelog != null ? changelog : owner.name();
         Table earlier = tables.get(name);
-        MemoryStorage storage = earlier != null ? earlier.storage() : new MemoryStorage();
+        // As in an application, a table whose layout has changed is restored from its changelog.
+        MemoryStorage storage = earlier != null && earlier.owner().layout().equals(owner.layout())
+                ? earlier.storage()
+                : new MemoryStorage();
         var rows = new ByteTable(storage, owner);
         tables.put(name, new Table(changelog != null, storage, owner, rows));
         return rows;

@@ -46,8 +46,8 @@ public final class TestOutputTopic<K, V> {
         }
         ConsumerRecord<byte[], byte[]> record = log.get(next++);
         return new TestRecord<>(
-                read(keyDeserializer, record.topic(), record.key()),
-                read(valueDeserializer, record.topic(), record.value()),
+                read(keyDeserializer, record, record.key()),
+                read(valueDeserializer, record, record.value()),
                 record.headers(),
                 record.timestamp());
     }
@@ -88,7 +88,7 @@ public final class TestOutputTopic<K, V> {
     }
 
     @SuppressWarnings("NullAway") // Null stays null, whatever the deserializer would return for it.
-    private static <T> T read(Deserializer<T> deserializer, String topic, byte @Nullable [] bytes) {
-        return bytes == null ? null : deserializer.deserialize(topic, bytes);
+    private static <T> T read(Deserializer<T> deserializer, ConsumerRecord<?, ?> record, byte @Nullable [] bytes) {
+        return bytes == null ? null : deserializer.deserialize(record.topic(), record.headers(), bytes);
     }
 }

@@ -7,12 +7,16 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.kstream.SessionWindows;
+import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
+import dev.millrace.streams.operator.table.TableFixture;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,7 +27,11 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
 class TopologyDriverTest {
@@ -161,6 +169,59 @@ class TopologyDriverTest {
                     .forEach(row ->
                             stored.put(row.key.key() + "@" + row.key.window().start(), row.value));
             assertThat(stored).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void ends_the_input_of_results_that_come_back_to_their_own_task() {
+        try (var test = new TableFixture()) {
+            Suppressed<String> forAnHour =
+                    Suppressed.untilTimeLimit(Duration.ofHours(1), Suppressed.BufferConfig.unbounded());
+            KTable<String, String> joined = test.table("orders")
+                    .suppress(forAnHour)
+                    .join(test.table("customers"), customer -> customer, (customer, name) -> name);
+            TopologyDriver driver = test.start(joined.suppress(forAnHour), 1);
+            test.put("customers", "c", "Ada");
+            test.put("orders", "o", "c");
+            driver.endInput();
+            assertThat(test.changes()).containsExactly("o=Ada");
+        }
+    }
+
+    @Test
+    void restores_a_store_from_its_changelog_when_its_layout_has_changed() {
+        try (var driver = new TopologyDriver(sessions(Duration.ofMinutes(1)))) {
+            in(driver).pipeInput("a", "x", 60 * MINUTE);
+            driver.checkpoint();
+            driver.restartWith(sessions(Duration.ofMinutes(10)));
+            in(driver).pipeInput("a", "x", 60 * MINUTE);
+            assertThat(out(driver).readKeyValuesToMap()).isEqualTo(Map.of("a", 2L));
+        }
+    }
+
+    private static Topology sessions(Duration grace) {
+        var builder = new StreamsBuilder();
+        builder.stream("sentences", Consumed.with(Serdes.String(), Serdes.String()))
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMinutes(1), grace))
+                .count()
+                .toStream((session, count) -> session.key())
+                .to("counts", Produced.with(Serdes.String(), Serdes.Long()));
+        return builder.build();
+    }
+
+    @Test
+    void passes_the_headers_to_the_deserializers_of_an_output_topic() {
+        var byHeader = new StringDeserializer() {
+            @Override
+            public String deserialize(String topic, Headers headers, byte[] data) {
+                return deserialize(topic, headers.lastHeader("name").value());
+            }
+        };
+        try (var driver = new TopologyDriver(wordCounts())) {
+            in(driver).pipeInput(new TestRecord<>("a", "x", new RecordHeaders().add("name", Utils.utf8("Ada")), 0));
+            assertThat(driver.createOutputTopic("sentences", byHeader, byHeader).readValue())
+                    .isEqualTo("Ada");
         }
     }
 }
