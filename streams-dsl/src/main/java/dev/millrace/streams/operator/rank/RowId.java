@@ -37,7 +37,10 @@ record RowId(Bytes group, int partition, long endMs, Bytes key) implements Compa
     @Override
     public int compareTo(RowId other) {
         int order = key.compareTo(other.key);
-        return order != 0 ? order : Long.compare(endMs, other.endMs);
+        if (order == 0) {
+            order = Long.compare(endMs, other.endMs);
+        }
+        return order != 0 ? order : Integer.compare(partition, other.partition);
     }
 
     int length() {
