@@ -5,6 +5,8 @@ import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PartitionCounts;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.TopicFlow;
+import dev.millrace.streams.process.CatchUp;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.TaskBlueprint;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -29,14 +32,23 @@ final class RandomSchedule {
     private final Map<String, Integer> partitions;
     private final List<Member> members = new ArrayList<>();
     private final Random random;
+    private final TopicFlow flow;
 
     /** A task with the output of its open transaction. */
     private record Member(DrivenTask task, List<Runnable> uncommitted) {
         void commit() {
-            task.task().flush();
+            while (!task.task().flush(() -> false)) {
+                // Each attempt lets some calls of mapAsync end.
+            }
             task.commit();
             uncommitted.forEach(Runnable::run);
             uncommitted.clear();
+        }
+
+        boolean hasInput() {
+            return task.hasUnreadInput()
+                    || task.task().partitions().stream()
+                            .anyMatch(partition -> task.task().buffered(partition) > 0);
         }
 
         void crash() {
@@ -56,6 +68,7 @@ final class RandomSchedule {
         this.random = random;
         this.partitions = new HashMap<>(inputs);
         var topics = new InternalTopics(SETTINGS.applicationId(), topology.plan());
+        this.flow = topics.inputPlan().flow();
         PartitionCounts counts = PartitionCounts.resolve(topology.plan(), inputs);
         counts.repartitionTopics().forEach((topic, count) -> partitions.put(topics.physical(topic), count));
         var blueprint =
@@ -108,7 +121,40 @@ final class RandomSchedule {
                 member.task.step(0, InputLag.NONE);
                 member.commit();
             }
-        } while (members.stream().anyMatch(member -> member.task.hasUnreadInput()));
+        } while (members.stream().anyMatch(Member::hasInput));
+    }
+
+    /** Drains the input, and closes windows as of a time of the wall clock or {@link CatchUp#END}, a few results in each transaction. */
+    void closeWindows(long asOfMs) {
+        var before = new HashMap<TopicPartition, OffsetAndMetadata>();
+        while (true) {
+            drain();
+            var committed = new HashMap<TopicPartition, OffsetAndMetadata>();
+            var ends = new HashMap<TopicPartition, Long>();
+            members.forEach(member -> member.task.describe(committed, ends));
+            if (committed.equals(before)) {
+                return;
+            }
+            before = committed;
+            var catchUp = new CatchUp(flow);
+            catchUp.onOffsets(asOfMs, committed, ends);
+            members.forEach(member -> closeWindows(member, catchUp.byPartition(), asOfMs));
+        }
+    }
+
+    private void closeWindows(Member member, Map<TopicPartition, Long> caughtUpMs, long asOfMs) {
+        for (boolean done = false; !done; ) {
+            int recordsMax = random.nextInt(8);
+            done = member.task
+                    .task()
+                    .closeWindows(caughtUpMs, asOfMs - 1, () -> member.uncommitted.size() > recordsMax);
+            if (random.nextInt(10) == 0) {
+                member.crash();
+                done = false;
+            } else {
+                member.commit();
+            }
+        }
     }
 
     List<ConsumerRecord<byte[], byte[]>> read(String topic) {

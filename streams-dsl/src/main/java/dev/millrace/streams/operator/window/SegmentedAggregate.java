@@ -35,7 +35,9 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
     private final String storeName;
     private final boolean finalOnly;
     private final long keptMs;
+    private final long graceMs;
     private boolean sendsOldValues;
+    private boolean lookedUp;
 
     /**
      * Opens the store.
@@ -58,6 +60,7 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
         this.storeName = step.store().name();
         this.finalOnly = step.finalOnly();
         this.keptMs = keptMs;
+        this.graceMs = step.windowing().graceMs();
     }
 
     /** Adds a record to its open windows. Returns false if one of its windows is closed. */
@@ -141,9 +144,10 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
         return changes.flush(timeIsUp);
     }
 
+    /** Idle input closes the two sides of a join in different transactions, so a table that is looked up keeps its rows until records close them. */
     @Override
     public final void expire() {
-        store.expireBefore(firstNeededMs(clock.closeTimeMs()));
+        store.expireBefore(firstNeededMs(lookedUp ? clock.timeMs() - graceMs : clock.closeTimeMs()));
     }
 
     /** Returns the earliest time of a row that records still need at a close time. */
@@ -159,6 +163,7 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
 
     @Override
     public final TableLookup lookup() {
+        lookedUp = true;
         return key -> {
             RowChanges.Id id = identityOf(key);
             TimedRow row = clock.isPublished(rows.closingMs(id.timeMs()))
