@@ -96,7 +96,6 @@ final class Committer {
         if (flushing) {
             return;
         }
-        committedAtMs = nowMs;
         try {
             commit(open);
             tables.onCommit(open.delivered, false);
@@ -107,6 +106,7 @@ final class Committer {
             // The next poll finishes the rebalance; until then the group accepts no offsets.
             LOG.debug("Commit put off", e);
         }
+        committedAtMs = clock.nowMs(); // The tasks get the whole interval, however long a commit takes.
     }
 
     /** Flushes the stores. Operators downstream may be slow, so this can take several steps. */
