@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.streams.conformance.Event;
 import dev.millrace.streams.conformance.TestCluster;
 import dev.millrace.streams.kstream.Consumed;
-import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.Repartitioned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,9 @@ class StreamsApplicationTest {
             String in = cluster.newTopic("in", 2);
             cluster.produce(in, Event.some(500, 3));
             builder.stream(in, Consumed.with(Serdes.String(), Serdes.String()))
-                    .groupBy((key, value) -> value, Grouped.with("by-value", Serdes.String(), Serdes.String()))
+                    .selectKey((key, value) -> value)
+                    .repartition(Repartitioned.<String, String>as("by-value").withKeySerde(Serdes.String()))
+                    .groupByKey()
                     .count();
             settings.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "50");
             settings.put(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG, "50");

@@ -102,6 +102,18 @@ public final class StreamTask {
         counters.consumed.add(records.size());
     }
 
+    /** Processes a record that has bypassed its topic, within the step of another task. */
+    void processNow(TopicPartition partition, ConsumerRecord<byte[], byte[]> record) {
+        InputQueue queue = queue(partition);
+        queue.add(List.of(record));
+        counters.produced.increment();
+        counters.consumed.increment();
+        while (queue.headTimestampMs() != InputQueue.NO_TIMESTAMP) {
+            queue.processHead();
+            counters.processed.increment();
+        }
+    }
+
     public int buffered(TopicPartition partition) {
         return queue(partition).size();
     }

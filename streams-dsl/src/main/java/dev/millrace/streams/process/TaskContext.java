@@ -259,7 +259,8 @@ final class TaskContext implements OperatorContext {
     private String failure(String what, @Nullable ConsumerRecord<byte[], byte[]> origin, Exception cause) {
         String position = origin == null
                 ? "task=" + taskId + " between its input records"
-                : "topic=" + origin.topic() + " partition=" + origin.partition() + " offset=" + origin.offset();
+                : "topic=" + origin.topic() + " partition=" + origin.partition()
+                        + (origin.offset() == LocalExchange.NO_OFFSET ? "" : " offset=" + origin.offset());
         boolean explained = cause instanceof UnfitValueException || cause instanceof NotJsonException;
         return what + ", " + position + ": " + (explained ? cause.getMessage() : cause);
     }

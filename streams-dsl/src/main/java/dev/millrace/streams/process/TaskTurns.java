@@ -11,9 +11,11 @@ public final class TaskTurns {
     private static final int RECORDS_MAX = 1000;
 
     private final Clock clock;
+    private final LocalExchange exchange;
     private int next;
 
-    public TaskTurns(Clock clock) {
+    public TaskTurns(Clock clock, LocalExchange exchange) {
+        this.exchange = exchange;
         this.clock = clock;
     }
 
@@ -25,15 +27,17 @@ public final class TaskTurns {
     public boolean process(List<StreamTask> tasks, long deadlineMs, InputLag lag) {
         int idle = 0;
         long nowMs = clock.nowMs();
-        while (idle < tasks.size()) {
+        boolean timeIsUp = false;
+        while (idle < tasks.size() && !timeIsUp) {
             next = next < tasks.size() ? next : 0;
-            int processed = tasks.get(next++).step(nowMs, RECORDS_MAX, lag, () -> clock.roughlyNowMs() >= deadlineMs);
+            StreamTask task = tasks.get(next++);
+            int recordsMax = exchange.holds(task, lag) ? 0 : RECORDS_MAX;
+            int processed = task.step(nowMs, recordsMax, lag, () -> clock.roughlyNowMs() >= deadlineMs);
             idle = processed == 0 ? idle + 1 : 0;
             nowMs = clock.nowMs();
-            if (processed > 0 && nowMs >= deadlineMs) {
-                return true;
-            }
+            timeIsUp = processed > 0 && nowMs >= deadlineMs;
         }
-        return false;
+        exchange.afterSteps(nowMs);
+        return timeIsUp;
     }
 }

@@ -42,6 +42,9 @@ public final class Clients {
     /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
     private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
 
+    /** The operating system grows a socket's buffer as needed. Kafka's fixed sizes cut a fetch into many small reads. */
+    private static final int BUFFER_OF_SYSTEM = -1;
+
     private static final Map<String, Object> SERIALIZERS = Map.of(
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
@@ -177,6 +180,7 @@ public final class Clients {
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
         config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
+        config.putIfAbsent(CommonClientConfigs.SEND_BUFFER_CONFIG, BUFFER_OF_SYSTEM);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(thread + "-producer"));
         config.putAll(SERIALIZERS);
         if (settings.exactlyOnce()) {
@@ -192,11 +196,19 @@ public final class Clients {
         return supplier.producer(config);
     }
 
+    /** Returns whether the producers choose partitions as Kafka's do by default. */
+    boolean partitionsByHash() {
+        Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
+        return !config.containsKey(ProducerConfig.PARTITIONER_CLASS_CONFIG)
+                && !config.containsKey(ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG);
+    }
+
     private Map<String, Object> consumer(String ownPrefix) {
         Map<String, Object> config =
                 given(settings, ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1000);
+        config.putIfAbsent(CommonClientConfigs.RECEIVE_BUFFER_CONFIG, BUFFER_OF_SYSTEM);
         config.putAll(DESERIALIZERS);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);

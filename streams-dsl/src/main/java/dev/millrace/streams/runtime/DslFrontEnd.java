@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.state.GlobalStore;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,11 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
                         .sum())
                 .max()
                 .orElse(0);
+    }
+
+    @Override
+    public List<LocalRoute> localRoutes() {
+        return LocalRoute.of(topics, settings.exactlyOnce());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopicLayout;
@@ -17,6 +18,7 @@ import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,6 +46,7 @@ public final class Engine {
     final BooleanSupplier paused;
 
     final InputPlan inputPlan;
+    final List<LocalRoute> localRoutes;
 
     /** Published by the {@link InputWatcher}. */
     volatile InputStatus input = InputStatus.NONE;
@@ -65,6 +68,7 @@ public final class Engine {
         this.inputPlan = topics.inputPlan();
         this.processId = processId;
         this.clients = new Clients(settings, frontEnd, processId);
+        this.localRoutes = clients.partitionsByHash() ? frontEnd.localRoutes() : List.of();
         this.stateSettings = StateSettings.parse(settings.given());
         this.state = new StateDirectory(
                 LocalState.folder(settings.stateDir(), settings.applicationId(), processId),

@@ -1,8 +1,10 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,11 @@ public interface FrontEnd extends AutoCloseable {
     /** Returns how long a commit may have to wait for calls to services. */
     default long commitWaitMsMax() {
         return 0;
+    }
+
+    /** Returns the repartition topics that records may bypass. */
+    default List<LocalRoute> localRoutes() {
+        return List.of();
     }
 
     /** Returns whether a store keeps files in {@code state.dir}. */

@@ -190,6 +190,11 @@ final class ProducerSession implements RecordCollector, Callback {
         sent = false;
     }
 
+    /** Waits until the brokers have answered for all sent records. A commit finds the failures. */
+    void awaitSent() {
+        producer.flush();
+    }
+
     /** Waits until all sent records are acknowledged. */
     void flush() {
         try {

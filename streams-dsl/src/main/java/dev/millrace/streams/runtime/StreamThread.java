@@ -80,6 +80,7 @@ public final class StreamThread implements Runnable {
     private final Clock clock;
     private final Committer committer;
     private final TaskScheduler scheduler;
+    private final LocalRouting routing;
     private final long pollIntervalMsMax;
     private final Backoff backoff = new Backoff();
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -117,6 +118,7 @@ public final class StreamThread implements Runnable {
         this.clock = engine.clock;
         this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
+        this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
         this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
     }
 
@@ -225,6 +227,7 @@ public final class StreamThread implements Runnable {
             }
             if (!membership.expectsNewGeneration()) {
                 restore();
+                routing.update(open);
                 scheduler.run(
                         open,
                         engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed());

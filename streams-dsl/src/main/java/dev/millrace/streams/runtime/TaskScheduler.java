@@ -33,7 +33,7 @@ final class TaskScheduler {
         this.tasks = tasks;
         this.committer = committer;
         this.lag = lag;
-        this.turns = new TaskTurns(clock);
+        this.turns = new TaskTurns(clock, tasks.exchange);
         this.workMsMax = Math.min(WORK_MS_MAX, engine.clients.maxPollIntervalMs() / 2);
     }
 

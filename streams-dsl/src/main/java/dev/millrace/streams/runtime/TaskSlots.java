@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
 import java.time.Duration;
@@ -33,6 +34,8 @@ final class TaskSlots {
     private static final Logger LOG = LoggerFactory.getLogger(TaskSlots.class);
     private static final Duration OFFSETS_WAIT = Duration.ofSeconds(1);
 
+    final LocalExchange exchange;
+
     private final Engine engine;
     private final Consumer<byte[], byte[]> consumer;
     private final OffsetReset offsetReset;
@@ -41,6 +44,7 @@ final class TaskSlots {
     private final FrontEnd.TaskFactory factory;
     private final Map<TaskId, TaskSlot> slots = new TreeMap<>();
     private final Map<TopicPartition, TaskSlot> byPartition = new HashMap<>();
+    private long generation;
     private List<TaskSlot> running = List.of();
     private volatile List<StreamTask> runningTasks = List.of();
     private volatile List<AssignedTask> assignedTasks = List.of();
@@ -57,6 +61,7 @@ final class TaskSlots {
         this.consumer = consumer;
         this.offsetReset = offsetReset;
         this.changelogs = changelogs;
+        this.exchange = new LocalExchange(engine.localRoutes);
         this.factory = engine.frontEnd.taskFactory(engine.processId, thread);
     }
 
@@ -102,6 +107,7 @@ final class TaskSlots {
             TaskSlot slot = slots.computeIfAbsent(engine.taskOf(partition), TaskSlot::new);
             slot.partitions.add(partition);
             byPartition.put(partition, slot);
+            onTasksChanged();
         }
         consumer.pause(partitions);
         refresh();
@@ -137,12 +143,37 @@ final class TaskSlots {
     }
 
     private void drop(TaskSlot slot) {
+        onTasksChanged();
         try {
             changelogs.remove(slot.restoring);
             slot.backToPending();
         } finally {
             tables.close(slot);
         }
+    }
+
+    private void onTasksChanged() {
+        generation++;
+        exchange.close();
+    }
+
+    /** Returns a number that grows whenever a task is assigned, built or dropped. */
+    long generation() {
+        return generation;
+    }
+
+    boolean allBuilt() {
+        return slots.values().stream().noneMatch(TaskSlot::pending);
+    }
+
+    /** Returns all tasks, which must be built, in the order of their ids. */
+    List<StreamTask> builtTasks() {
+        return slots.values().stream().map(TaskSlot::task).toList();
+    }
+
+    boolean isRunning(TopicPartition partition) {
+        TaskSlot slot = byPartition.get(partition);
+        return slot != null && slot.running();
     }
 
     boolean allRunning() {
@@ -169,6 +200,7 @@ final class TaskSlots {
         for (TaskSlot slot : pending) {
             build(slot, committed, session);
         }
+        onTasksChanged();
         refresh();
     }
 
@@ -233,7 +265,11 @@ final class TaskSlots {
             }
         }
         slot.built(factory.create(new TaskSetup(
-                slot.id, offsets, session, engine.counters(), (topic, owner) -> tables.open(slot, topic, owner))));
+                slot.id,
+                offsets,
+                exchange.before(session),
+                engine.counters(),
+                (topic, owner) -> tables.open(slot, topic, owner))));
         tables.resumeUnlogged(slot);
         slot.task().graph().changelogs().forEach((topic, store) -> {
             var changelog = new TopicPartition(topic, slot.id.partition());

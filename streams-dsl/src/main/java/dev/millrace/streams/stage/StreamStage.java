@@ -159,6 +159,7 @@ class StreamStage<K, V> implements KStream<K, V> {
         Serde<K> keys = repartitioned.keySerde() != null ? repartitioned.keySerde() : keySerde;
         Serde<V> values = repartitioned.valueSerde() != null ? repartitioned.valueSerde() : valueSerde;
         PlanNode source = graph.repartition(node, new Repartition(prefix, keys, values, repartitioned.partitions()));
+        graph.markExplicit(source);
         return new StreamStage<>(graph, source, keys, values, false);
     }
 

@@ -211,7 +211,8 @@ public final class TopologyGraph {
     }
 
     private void declare(String topic, Repartition repartition) {
-        if (repartitionTopics.putIfAbsent(topic, new RepartitionTopic(topic, repartition.partitions(), false, false))
+        if (repartitionTopics.putIfAbsent(
+                        topic, new RepartitionTopic(topic, repartition.partitions(), false, false, false))
                 != null) {
             throw new TopologyException("Two groupings or repartitionings are named '" + repartition.prefix()
                     + "': names must be unique in a topology.");
@@ -243,6 +244,12 @@ public final class TopologyGraph {
     void readFirst(PlanNode source) {
         repartitionTopics.computeIfPresent(
                 requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.withReadFirst());
+    }
+
+    /** Marks a repartition topic, given by its source, as one that the program has asked for. */
+    void markExplicit(PlanNode source) {
+        repartitionTopics.computeIfPresent(
+                requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.asExplicit());
     }
 
     /** Returns the node whose records a source reads from a repartition topic; null for any other node. */

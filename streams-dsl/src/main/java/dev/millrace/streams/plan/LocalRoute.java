@@ -1,0 +1,102 @@
+package dev.millrace.streams.plan;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A repartition topic that records may bypass while one thread runs all tasks. Topics have their names on the broker.
+ *
+ * <p>Its writers keep no state and send only while they process a record from outside, so a crash repeats all that they have sent. Its reader can
+ * always take a record, and need not merge it by time with those of another topic.
+ *
+ * @param writers the ids of the sub-topologies that write the topic
+ * @param tables the reader's other topics, whose rows go first; each has a route too
+ * @param tableInputs the topics that those rows come from
+ */
+public record LocalRoute(String topic, Set<Integer> writers, Set<String> tables, Set<String> tableInputs) {
+
+    /** Returns the routes of a topology, those of tables first. */
+    public static List<LocalRoute> of(InternalTopics topics, boolean exactlyOnce) {
+        var finder = new Finder(topics, topics.inputPlan(), exactlyOnce, new ArrayList<>());
+        finder.addRoutes(true);
+        finder.addRoutes(false);
+        return List.copyOf(finder.routes);
+    }
+
+    private record Finder(InternalTopics topics, InputPlan inputs, boolean exactlyOnce, List<LocalRoute> routes) {
+
+        void addRoutes(boolean ofTables) {
+            for (SubTopology reader : topics.plan().subTopologies()) {
+                for (String topic : reader.sourceTopics()) {
+                    RepartitionTopic declared =
+                            topics.plan().repartitionTopics().get(topic);
+                    if (declared != null
+                            && !declared.explicit()
+                            && declared.readFirst() == ofTables
+                            && takesRecordsAtOnce(reader)) {
+                        addRoute(declared, reader);
+                    }
+                }
+            }
+        }
+
+        private void addRoute(RepartitionTopic declared, SubTopology reader) {
+            String topic = topics.physical(declared.name());
+            List<SubTopology> writers = topics.plan().subTopologies().stream()
+                    .filter(sub -> sub.sinkTopics().contains(declared.name()))
+                    .toList();
+            Set<String> others = onBroker(reader.sourceTopics());
+            others.removeIf(other -> declared.readFirst() || other.equals(topic));
+            if (writers.stream()
+                            .allMatch(writer -> isStateless(writer) && (declared.readFirst() || !feedsTable(writer)))
+                    && others.stream().allMatch(this::isRouteOfTable)) {
+                routes.add(new LocalRoute(
+                        topic,
+                        writers.stream().map(SubTopology::id).collect(Collectors.toSet()),
+                        others,
+                        inputs.flow().upstreamOf(others)));
+            }
+        }
+
+        private boolean isStateless(SubTopology writer) {
+            return writer.stores().isEmpty()
+                    && topics.externalInputs().containsAll(writer.sourceTopics())
+                    && !has(writer, StreamStep.MapAsync.class)
+                    && !has(writer, StreamStep.RunProcessor.class);
+        }
+
+        /** A writer that waits for the tables must not be one that loads them. */
+        private boolean feedsTable(SubTopology writer) {
+            return onBroker(writer.sinkTopics()).stream().anyMatch(this::isTable)
+                    || !Collections.disjoint(
+                            writer.sourceTopics(), inputs.tables().feeds().keySet());
+        }
+
+        /** A store without a changelog, and a ranking with at-least-once, learn from the topic's offsets what a crash has undone. */
+        private boolean takesRecordsAtOnce(SubTopology reader) {
+            return !has(reader, StreamStep.MapAsync.class)
+                    && reader.stores().stream().allMatch(StoreSpec::logged)
+                    && (exactlyOnce || !has(reader, RankStep.Select.class));
+        }
+
+        private boolean isRouteOfTable(String topic) {
+            return isTable(topic) && routes.stream().anyMatch(route -> route.topic.equals(topic));
+        }
+
+        private boolean isTable(String topic) {
+            return inputs.ruleOf(topic).precedence() == InputRule.Precedence.FIRST;
+        }
+
+        private Set<String> onBroker(Set<String> names) {
+            return names.stream().map(topics::physical).collect(Collectors.toCollection(HashSet::new));
+        }
+
+        private static boolean has(SubTopology sub, Class<? extends Step> step) {
+            return sub.nodes().stream().anyMatch(node -> step.isInstance(node.step()));
+        }
+    }
+}
