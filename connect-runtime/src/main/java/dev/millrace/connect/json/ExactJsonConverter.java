@@ -7,6 +7,7 @@ import dev.millrace.connect.json.WrittenSchemas.Prepared;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -29,6 +30,7 @@ public final class ExactJsonConverter extends JsonConverter {
     private final AtomicReference<@Nullable RecordOutput> spareOutput = new AtomicReference<>();
 
     private boolean schemasEnabled;
+    private boolean writesHeader;
     private Place place;
     private ValueReader reader;
     private ValueWriter writer;
@@ -48,6 +50,10 @@ public final class ExactJsonConverter extends JsonConverter {
         super.configure(settings);
         var config = new JsonConverterConfig(settings);
         schemasEnabled = config.schemasEnabled();
+        Object header = settings.get(SchemaHeader.SETTING);
+        writesHeader = !schemasEnabled
+                && header != null
+                && (Boolean) ConfigDef.parseType(SchemaHeader.SETTING, header, ConfigDef.Type.BOOLEAN);
         place = new Place(config.type().getName());
         var defaults = new NullDefaults(
                 config.replaceNullWithDefault(),
@@ -59,7 +65,8 @@ public final class ExactJsonConverter extends JsonConverter {
         var schemaWriter = new SchemaWriter(place, config.decimalFormat(), quietDefaults);
         envelopes = new Envelopes(schemaReader, place, config.schemaCacheSize());
         schemaHeader = new SchemaHeader(schemaReader, config.type().getName());
-        writtenSchemas = new WrittenSchemas(schemasEnabled ? schemaWriter : null, config.schemaCacheSize());
+        writtenSchemas = new WrittenSchemas(
+                schemasEnabled || writesHeader ? schemaWriter : null, schemasEnabled, config.schemaCacheSize());
         spareOutput.set(null); // Its limit of nesting depends on the settings.
         byte[] content = config.schemaContent();
         try {
@@ -94,6 +101,16 @@ public final class ExactJsonConverter extends JsonConverter {
         } catch (StackOverflowError e) {
             throw place.tooDeep();
         }
+    }
+
+    @Override
+    public byte @Nullable [] fromConnectData(
+            String topic, @Nullable Headers headers, @Nullable Schema schema, @Nullable Object value) {
+        byte[] json = fromConnectData(topic, schema, value);
+        if (writesHeader && headers != null && schema != null && json != null) {
+            schemaHeader.write(headers, json, writtenSchemas.of(schema).text);
+        }
+        return json;
     }
 
     @Override

@@ -10,10 +10,13 @@ import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the header in which a streams job gives the schema of plain JSON: the CRC-32 of the JSON in eight hexadecimal digits,
- * then the schema as an envelope has it. Programs copy headers to other values, which the checksum reveals. Thread-safe.
+ * Reads and writes the header with the schema of plain JSON, which streams jobs use too: the CRC-32 of the JSON in eight hexadecimal
+ * digits, then the schema as an envelope has it. Programs copy headers to other values, which the checksum reveals. Thread-safe.
  */
-final class SchemaHeader {
+public final class SchemaHeader {
+
+    /** The converter's setting that has it write the header. */
+    static final String SETTING = "schema.header";
 
     private static final int CHECKSUM_CHARS = 8;
 
@@ -27,6 +30,17 @@ final class SchemaHeader {
     SchemaHeader(SchemaReader reader, String part) {
         this.reader = reader;
         this.name = "__" + part + "_schema";
+    }
+
+    /** Returns whether a header of this name belongs to the key or value, and not to the record. */
+    public static boolean isNamed(String header) {
+        return header.equals("__key_schema") || header.equals("__value_schema");
+    }
+
+    void write(Headers headers, byte[] json, byte[] schema) {
+        byte[] header = Arrays.copyOf(checksum(json), CHECKSUM_CHARS + schema.length);
+        System.arraycopy(schema, 0, header, CHECKSUM_CHARS, schema.length);
+        headers.add(name, header);
     }
 
     /** Returns the plan for a key or value, or null if no header describes it. */

@@ -26,12 +26,16 @@ final class WrittenSchemas {
         /** All bytes before the payload. */
         final byte[] prefix;
 
+        /** The schema as JSON; empty if records carry none. */
+        final byte[] text;
+
         private final List<Snapshot> builders = new ArrayList<>();
 
-        private Prepared(@Nullable Schema schema, byte[] prefix) {
+        private Prepared(@Nullable Schema schema, String text, boolean enveloped) {
             var parts = new IdentityHashMap<Schema, Plan>();
             this.plan = Plan.of(schema, parts);
-            this.prefix = prefix;
+            this.prefix = (enveloped ? "{\"schema\":" + text + ",\"payload\":" : "").getBytes(UTF_8);
+            this.text = text.getBytes(UTF_8);
             for (Schema part : parts.keySet()) {
                 if (part instanceof SchemaBuilder builder) {
                     builders.add(Snapshot.of(builder));
@@ -71,13 +75,15 @@ final class WrittenSchemas {
     }
 
     private final @Nullable SchemaWriter writer;
+    private final boolean enveloped;
     private final Cache<Schema, Prepared> cache;
     private final Prepared schemaless;
     private volatile Prepared last;
 
-    /** @param writer null for records without an envelope */
-    WrittenSchemas(@Nullable SchemaWriter writer, int schemasMax) {
+    /** @param writer null for records without a schema */
+    WrittenSchemas(@Nullable SchemaWriter writer, boolean enveloped, int schemasMax) {
         this.writer = writer;
+        this.enveloped = enveloped;
         this.cache = new SynchronizedCache<>(new LRUCache<>(schemasMax));
         this.schemaless = prepare(null);
         this.last = schemaless;
@@ -100,7 +106,6 @@ final class WrittenSchemas {
     }
 
     private Prepared prepare(@Nullable Schema schema) {
-        String prefix = writer == null ? "" : "{\"schema\":" + writer.text(schema) + ",\"payload\":";
-        return new Prepared(schema, prefix.getBytes(UTF_8));
+        return new Prepared(schema, writer == null ? "" : writer.text(schema), enveloped);
     }
 }

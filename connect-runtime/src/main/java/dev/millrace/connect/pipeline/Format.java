@@ -12,7 +12,7 @@ public enum Format {
     /** No {@code format}: the worker's converters. */
     UNSET(""),
     AVRO("avro"),
-    /** JSON without the envelope that holds the schema. */
+    /** Plain JSON, with its schema in a header. */
     JSON("json");
 
     private static final List<String> CONVERTERS = List.of(WorkerConfig.KEY_CONVERTER, WorkerConfig.VALUE_CONVERTER);
@@ -57,6 +57,8 @@ public enum Format {
             } else if (this == JSON && config.get(converter) == null) {
                 config.put(converter, "org.apache.kafka.connect.json.JsonConverter");
                 config.putIfAbsent(converter + ".schemas.enable", "false");
+                // Only the schema tells a date from a timestamp, and names the unit.
+                config.putIfAbsent(converter + ".schema.header", "true");
                 // Kafka's default is Base64, which no reader can decode without the scale in the schema.
                 config.putIfAbsent(converter + ".decimal.format", "NUMERIC");
             }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.json.SchemaHeader;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -144,7 +145,9 @@ public final class Converters {
     private ConnectHeaders headersIn(ConsumerRecord<byte[], byte[]> record) {
         ConnectHeaders result = new ConnectHeaders();
         for (var header : record.headers()) {
-            result.add(header.key(), headers.toConnectHeader(record.topic(), header.key(), header.value()));
+            if (!SchemaHeader.isNamed(header.key())) {
+                result.add(header.key(), headers.toConnectHeader(record.topic(), header.key(), header.value()));
+            }
         }
         return result;
     }

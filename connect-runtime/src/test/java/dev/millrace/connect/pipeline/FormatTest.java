@@ -52,6 +52,7 @@ class FormatTest {
         assertThat(resolve("format: json").connectors().get("own"))
                 .containsEntry("value.converter", "org.apache.kafka.connect.json.JsonConverter")
                 .containsEntry("value.converter.schemas.enable", "false")
+                .containsEntry("value.converter.schema.header", "true")
                 .containsEntry("value.converter.decimal.format", "NUMERIC")
                 .doesNotContainKey("key.converter.schemas.enable");
     }

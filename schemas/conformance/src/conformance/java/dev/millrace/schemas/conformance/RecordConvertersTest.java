@@ -1,6 +1,7 @@
 package dev.millrace.schemas.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.millrace.connect.json.ExactJsonConverter;
@@ -43,6 +44,8 @@ class RecordConvertersTest {
     private static final Map<String, String> REGISTRY = Map.of("schema.registry.url", "mock://record-converters");
 
     record Cell<T>(T value) {}
+
+    record Moment(Instant at) {}
 
     record Row(
             @Nullable Long id,
@@ -93,10 +96,26 @@ class RecordConvertersTest {
     @MethodSource("types")
     void a_job_reads_the_value_that_a_converter_writes(SchemaBuilder type, Object value) throws ValueException {
         Schema schema = type.build();
-        for (Format format : List.of(Format.CONNECT_JSON, Format.AVRO)) {
-            byte[] bytes = converter(format).fromConnectData("in", schema, ConnectValues.toConnect(schema, value));
-            assertThat(read(value.getClass(), bytes)).as(format.name()).isEqualTo(value);
+        for (Format format : Format.values()) {
+            assertThat(throughJob(format, schema, ConnectValues.toConnect(schema, value), value.getClass()))
+                    .as(format.name())
+                    .isEqualTo(value);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_job_reads_a_date_as_its_midnight_and_refuses_a_time_as_a_date(Format format) throws ValueException {
+        Schema date = LogicalType.CONNECT_DATE.builder().build();
+        Schema row = SchemaBuilder.struct().field("at", date).build();
+        Struct leapDay = new Struct(row).put("at", ConnectValues.toConnect(date, LocalDate.of(2024, 2, 29)));
+        assertThat(throughJob(format, row, leapDay, Moment.class))
+                .isEqualTo(new Moment(Instant.parse("2024-02-29T00:00:00Z")));
+
+        Schema time = LogicalType.CONNECT_TIME.builder().build();
+        Object early = ConnectValues.toConnect(time, LocalTime.of(0, 1));
+        assertThatThrownBy(() -> throughJob(format, time, early, LocalDate.class))
+                .hasMessageContaining("LocalTime can't be read as");
     }
 
     @ParameterizedTest
@@ -134,13 +153,11 @@ class RecordConvertersTest {
                 .put("un read", -1L)
                 .put("price", prices.get(0))
                 .put("prices", prices);
-        // Plain JSON has an array for such a map, which only a schema tells from a list.
-        Map<Integer, String> names = format == Format.JSON ? null : Map.of(1, "a");
-        Converter converter = converter(format);
+        Map<Integer, String> names = Map.of(1, "a");
 
-        assertThat(read(Row.class, converter.fromConnectData("rows", schema, full.put("names", names))))
+        assertThat(throughJob(format, schema, full.put("names", names), Row.class))
                 .isEqualTo(new Row(1L, prices.get(0), null, prices, names));
-        assertThat(read(Row.class, converter.fromConnectData("rows", schema, new Struct(schema))))
+        assertThat(throughJob(format, schema, new Struct(schema), Row.class))
                 .isEqualTo(new Row(null, null, null, null, null));
     }
 
@@ -154,7 +171,7 @@ class RecordConvertersTest {
             SchemaAndValue read = throughConverter(format, row);
             assertThat(read.schema().field("price").schema().name())
                     .isEqualTo(LogicalType.VARIABLE_SCALE_DECIMAL.schemaName());
-            assertThat(read(Row.class, converter(format).fromConnectData("again", read.schema(), read.value())))
+            assertThat(throughJob(format, read.schema(), read.value(), Row.class))
                     .isEqualTo(row);
         }
     }
@@ -181,11 +198,13 @@ class RecordConvertersTest {
         return converter(format).toConnectData("out", headers, bytes);
     }
 
-    private static <T> T read(Class<T> type, byte[] bytes) {
+    private static <T> T throughJob(Format format, Schema schema, Object value, Class<T> type) {
+        var headers = new RecordHeaders();
+        byte[] bytes = converter(format).fromConnectData("in", headers, schema, value);
         return new TopicFormat(Format.CONNECT_JSON, REGISTRY)
                 .serde(type, false)
                 .deserializer()
-                .deserialize("in", bytes);
+                .deserialize("in", headers, bytes);
     }
 
     private static Converter converter(Format format) {
@@ -193,7 +212,8 @@ class RecordConvertersTest {
         converter.configure(
                 switch (format) {
                     case AVRO -> REGISTRY;
-                    case JSON -> Map.of("schemas.enable", "false", "decimal.format", "NUMERIC");
+                    case JSON ->
+                        Map.of("schemas.enable", "false", "decimal.format", "NUMERIC", "schema.header", "true");
                     case CONNECT_JSON -> Map.of();
                 },
                 false);

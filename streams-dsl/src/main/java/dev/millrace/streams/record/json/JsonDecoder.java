@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON as a Java type, with or without Connect's envelope. One thread only. */
+/** Reads JSON as a Java type, with its schema in Connect's envelope, in a header, or nowhere. One thread only. */
 public final class JsonDecoder {
 
     private static final int SCHEMAS_MAX = 64;
@@ -30,6 +30,14 @@ public final class JsonDecoder {
         }
     }
 
+    private record Described(byte[] header, JsonReader reader) {
+
+        boolean hasSchemaOf(byte[] other) {
+            int start = SchemaHeader.CHECKSUM_CHARS;
+            return Arrays.equals(header, start, header.length, other, start, other.length);
+        }
+    }
+
     private record Envelope(ConnectSchema schema, int payloadStart, int payloadEnd) {}
 
     private final DeclaredType type;
@@ -38,6 +46,9 @@ public final class JsonDecoder {
     private final Map<ConnectSchema, JsonReader> bySchema = new HashMap<>();
     /** The latest first. */
     private final List<Prefix> prefixes = new ArrayList<>();
+
+    /** By the bytes of the schema in a header, the latest first. */
+    private final List<Described> described = new ArrayList<>();
 
     public JsonDecoder(DeclaredType type) {
         this.type = type;
@@ -56,6 +67,26 @@ public final class JsonDecoder {
             return JsonText.read(record, envelope.payloadStart, envelope.payloadEnd, readerFor(envelope, record));
         }
         return JsonText.read(record, 0, record.length, plain);
+    }
+
+    /** Reads plain JSON by the schema in its {@link SchemaHeader}. */
+    public @Nullable Object read(byte[] record, byte[] header) {
+        return JsonText.read(record, 0, record.length, readerFor(header));
+    }
+
+    private JsonReader readerFor(byte[] header) {
+        for (int index = 0; index < described.size(); index++) {
+            if (described.get(index).hasSchemaOf(header)) {
+                return described.get(index).reader;
+            }
+        }
+        if (described.size() >= SCHEMAS_MAX) {
+            described.clear();
+        }
+        Object schema = JsonText.read(header, SchemaHeader.CHECKSUM_CHARS, header.length, document);
+        JsonReader reader = new JsonReaders().of(ConnectSchema.of(schema), type);
+        described.add(0, new Described(header, reader));
+        return reader;
     }
 
     private JsonReader readerFor(Envelope envelope, byte[] record) {

@@ -9,15 +9,11 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.Map;
-import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the values of one shape as JSON. */
 public final class JsonEncoder {
-
-    private static final int CHECKSUM_CHARS = 8;
 
     private final Shape shape;
     private final boolean enveloped;
@@ -44,17 +40,9 @@ public final class JsonEncoder {
                 : payload;
     }
 
-    /**
-     * Returns the header with the schema of plain JSON. It starts with the CRC-32 of the JSON in hexadecimal digits, so
-     * that a reader can ignore a header that a program has copied to another value.
-     */
+    /** Returns the {@link SchemaHeader} of plain JSON. */
     public byte[] header(byte[] json) {
-        var crc = new CRC32();
-        crc.update(json);
-        return ByteBuffer.allocate(CHECKSUM_CHARS + schema.length)
-                .put(HexFormat.of().toHexDigits((int) crc.getValue()).getBytes(StandardCharsets.US_ASCII))
-                .put(schema)
-                .array();
+        return SchemaHeader.of(json, schema);
     }
 
     private void write(Shape shape, @Nullable Object given, JsonGenerator json) throws IOException {

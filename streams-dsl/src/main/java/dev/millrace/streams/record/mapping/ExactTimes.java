@@ -38,6 +38,8 @@ final class ExactTimes {
 
     private static final long EPOCH_MS_MAX = 253_402_300_799_999L;
     private static final long DAY_MS = 86_400_000;
+    private static final long EPOCH_DAY_MIN = EPOCH_MS_MIN / DAY_MS;
+    private static final long EPOCH_DAY_MAX = EPOCH_MS_MAX / DAY_MS;
 
     private ExactTimes() {}
 
@@ -63,7 +65,7 @@ final class ExactTimes {
         } else if (time instanceof ZonedDateTime zoned) {
             return zoned.toOffsetDateTime();
         } else if (time instanceof Number) {
-            return Instant.ofEpochMilli(count(time, EPOCH_MS_MIN, EPOCH_MS_MAX)).atOffset(ZoneOffset.UTC);
+            return Instant.ofEpochMilli(epochMs(time)).atOffset(ZoneOffset.UTC);
         }
         throw Conversions.mismatch(time, "timestamp");
     }
@@ -81,7 +83,7 @@ final class ExactTimes {
 
     static LocalDate toLocalDate(Object value) {
         if (value instanceof Number) {
-            return LocalDate.ofEpochDay(count(value, EPOCH_MS_MIN / DAY_MS, EPOCH_MS_MAX / DAY_MS));
+            return LocalDate.ofEpochDay(count(value, EPOCH_DAY_MIN, EPOCH_DAY_MAX));
         }
         OffsetDateTime time = toOffsetDateTime(value);
         if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
@@ -136,6 +138,16 @@ final class ExactTimes {
         }
         LocalDate date = LocalDate.parse(text.substring(0, hour - 1));
         return time instanceof OffsetTime withOffset ? date.atTime(withOffset) : date.atTime((LocalTime) time);
+    }
+
+    /** Refuses the numbers that are dates too. As milliseconds, they are all within an hour of the start of 1970. */
+    private static long epochMs(Object number) {
+        long count = count(number, EPOCH_MS_MIN, EPOCH_MS_MAX);
+        if (count != 0 && count >= EPOCH_DAY_MIN && count <= EPOCH_DAY_MAX) {
+            throw new UnfitValueException("the number may count days or milliseconds, and no schema names its unit: "
+                    + "write the topic with a schema, or read a LocalDate or a long");
+        }
+        return count;
     }
 
     private static long count(Object number, long min, long max) {

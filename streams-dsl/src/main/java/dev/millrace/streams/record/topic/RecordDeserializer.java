@@ -6,6 +6,7 @@ import dev.millrace.streams.record.avro.AvroTopics;
 import dev.millrace.streams.record.json.Documents;
 import dev.millrace.streams.record.json.JsonDecoder;
 import dev.millrace.streams.record.json.NotJsonException;
+import dev.millrace.streams.record.json.SchemaHeader;
 import java.time.temporal.Temporal;
 import java.util.Base64;
 import java.util.HashMap;
@@ -74,6 +75,10 @@ final class RecordDeserializer<T> implements Deserializer<T> {
                 avro = format.avro().decoder(decoded, isKey);
             }
             return avro.read(topic, headers, bytes);
+        }
+        byte[] schema = SchemaHeader.find(headers, isKey, bytes);
+        if (schema != null) {
+            return json.read(bytes, schema);
         } else if (isRecord) {
             return json.read(bytes);
         }

@@ -3,6 +3,7 @@ package dev.millrace.streams.record.topic;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.json.JsonEncoder;
+import dev.millrace.streams.record.json.SchemaHeader;
 import dev.millrace.streams.record.mapping.RuntimeTypes;
 import dev.millrace.streams.record.mapping.Shape;
 import dev.millrace.streams.record.mapping.Shapes;
@@ -44,7 +45,7 @@ final class RecordSerializer<T> implements Serializer<T> {
     RecordSerializer(TopicFormat format, boolean isKey) {
         this.format = format;
         this.isKey = isKey;
-        this.schemaHeader = isKey ? "__key_schema" : "__value_schema";
+        this.schemaHeader = SchemaHeader.name(isKey);
         this.staleHeaders = isKey
                 ? List.of(schemaHeader, WireFormat.KEY_HEADER, KEY_COLUMN)
                 : List.of(schemaHeader, WireFormat.VALUE_HEADER);

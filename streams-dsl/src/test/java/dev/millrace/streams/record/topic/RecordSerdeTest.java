@@ -184,6 +184,8 @@ class RecordSerdeTest {
             java.time.Instant       | "2024-03-01T10:00"           | 2024-03-01T10:00:00Z
             java.time.Instant       | 1709287200000                | 2024-03-01T10:00:00Z
             java.time.Instant       | 1709287200000000             |
+            java.time.Instant       | 19783                        |
+            java.time.Instant       | 0                            | 1970-01-01T00:00:00Z
             java.time.Instant       | "2024-03-01 10:00:00.12"     | 2024-03-01T10:00:00.120Z
             java.time.Instant       | "2023-02-29T10:00:00Z"       |
             java.time.Instant       | "2024-03-01T10:00:00.0000000001Z" |
