@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentedStore implements RestorableStore {
 
+    /** A segment may have more rows than a transaction can delete, so one call deletes this many, and two for each row that was written since the last. */
+    static final int EXPIRED_ROWS_MIN = 10_000;
+
     private final SegmentLayout layout;
     private final ChangelogFormat format;
     private final ChangelogWriter changelog;
     private final ChangelogBuffer buffer;
     private final TimedTable table;
+    private long rowsWritten;
 
     private SegmentedStore(StoreSetup setup, SegmentLayout layout, long retentionMs, boolean indexed) {
         this.layout = layout;
@@ -82,6 +86,7 @@ public final class SegmentedStore implements RestorableStore {
         if (!table.put(row)) {
             return false;
         }
+        rowsWritten++;
         log(row);
         return true;
     }
@@ -100,6 +105,7 @@ public final class SegmentedStore implements RestorableStore {
     public void change(@Nullable TimedRow before, @Nullable TimedRow after) {
         if (after != null) {
             table.put(after);
+            rowsWritten++;
             buffer.append(recordKey(after), after.valueBytes(), after.timestampMs(), before == null);
         } else if (before != null) {
             removeUnlogged(before);
@@ -145,11 +151,15 @@ public final class SegmentedStore implements RestorableStore {
         return table.all();
     }
 
-    /** Deletes the segments that end by the time, with a tombstone for each row. Earlier rows of the time's own segment stay, and searches find them. */
+    /**
+     * Deletes the segments that end by the time, with a tombstone for each row. Large ones take several calls. Searches may find the rows that are
+     * left, as they find the earlier rows of the time's own segment. The caller must write no row before the time afterwards.
+     */
     public void expireBefore(long timeMs) {
         if (timeMs > 0) {
-            table.discardBefore(timeMs, this::logDeletion);
+            table.discardBefore(timeMs, EXPIRED_ROWS_MIN + 2 * rowsWritten, this::logDeletion);
         }
+        rowsWritten = 0;
     }
 
     @Override

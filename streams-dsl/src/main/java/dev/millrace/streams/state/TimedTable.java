@@ -34,6 +34,9 @@ final class TimedTable implements TableOwner {
     private final Supplier<ByteTable> searched;
     private int lastSequence = NO_SEQUENCE;
 
+    /** The rows with lower keys are discarded. */
+    private byte[] floor = KeyRange.ALL.from();
+
     TimedTable(StoreSetup setup, SegmentLayout layout, long retentionMs, boolean indexed) {
         this.name = setup.spec().name();
         this.layout = layout;
@@ -114,23 +117,31 @@ final class TimedTable implements TableOwner {
     }
 
     TimedCursor all() {
-        return rowsOf(segments.between(0, Long.MAX_VALUE));
+        return new TimedCursor(search(segments.between(0, Long.MAX_VALUE), null, INDEX_START, true), this::read);
     }
 
-    /** Discards the segments before that of the time, and passes their rows to the consumer. */
-    void discardBefore(long timeMs, Consumer<TimedRow> discarded) {
-        try (TimedCursor rows = rowsOf(segments.before(timeMs))) {
-            for (TimedRow row = rows.next(); row != null; row = rows.next()) {
-                discarded.accept(row);
+    /** Discards the segments before that of the time, and passes their rows to the consumer. The rows beyond the limit are left to the next call. */
+    void discardBefore(long timeMs, long rowsMax, Consumer<TimedRow> discarded) {
+        long rowsLeft = rowsMax;
+        for (long segment : segments.before(timeMs)) {
+            KeyRange range = SegmentLayout.range(segment, null, INDEX_START);
+            try (Cursor rows = table.scan(range.startsAfter(floor) ? range : new KeyRange(floor, range.to()), true)) {
+                for (Row row = rows.next(); row != null; row = rows.next()) {
+                    if (rowsLeft-- == 0) {
+                        segments.discardBefore(layout.timeMs(row.key()), table);
+                        floor = row.key();
+                        table.discardBelow(floor);
+                        return;
+                    }
+                    discarded.accept(read(row));
+                }
             }
         }
         segments.discardBefore(timeMs, table);
     }
 
-    private TimedCursor rowsOf(NavigableSet<Long> read) {
-        return new TimedCursor(
-                search(read, null, INDEX_START, true),
-                row -> read(layout.withoutSuffix(row.key(), SegmentLayout.PREFIX_BYTES + Integer.BYTES), row));
+    private TimedRow read(Row row) {
+        return read(layout.withoutSuffix(row.key(), SegmentLayout.PREFIX_BYTES + Integer.BYTES), row);
     }
 
     private Cursor search(NavigableSet<Long> read, byte @Nullable [] first, byte[] last, boolean forward) {

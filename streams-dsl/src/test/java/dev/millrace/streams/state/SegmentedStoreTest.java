@@ -18,6 +18,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -72,6 +73,27 @@ class SegmentedStoreTest {
         }
         assertThat(read(store.all())).containsExactlyInAnyOrderElementsOf(expected);
         assertThat(keysAfterCompaction()).isEqualTo(expected.size());
+    }
+
+    @Test
+    void a_large_segment_expires_in_steps_that_survive_a_restart() {
+        restart(SegmentLayout.WINDOWS);
+        int rows = 5 * SegmentedStore.EXPIRED_ROWS_MIN / 2;
+        for (int value = 0; value < rows; value++) {
+            add(SegmentLayout.WINDOWS, "a", 100, value);
+        }
+        Entry kept = entry(add(SegmentLayout.WINDOWS, "a", 120, 0));
+        store.expireBefore(100);
+
+        store.expireBefore(120);
+        assertThat(keysAfterCompaction()).isEqualTo(1 + rows - SegmentedStore.EXPIRED_ROWS_MIN);
+        table.checkpoint(Uuid.ZERO_UUID, changelog.size(), 0, true);
+        restart(SegmentLayout.WINDOWS);
+        store.expireBefore(120);
+        store.expireBefore(120);
+        assertThat(changelog.size()).as("one tombstone for each row").isEqualTo(1 + 2 * rows);
+        assertThat(keysAfterCompaction()).isOne();
+        assertThat(read(store.all())).containsExactly(kept);
     }
 
     private TimedRow add(SegmentLayout layout, String key, long timeMs, int value) {
