@@ -7,6 +7,7 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.TopologyTestDriver;
 
-/** Runs a random topology over random input in Kafka Streams' test driver and in this library's, there also with crashes. */
+/** Runs a random topology over random input in Kafka Streams' test driver and in this library's, there also with crashes and rebalances. */
 final class Comparison {
 
     /** Most timestamps are multiples of it, so that they tie and hit the bounds of windows. */
@@ -30,8 +31,6 @@ final class Comparison {
             "test",
             "bootstrap.servers",
             "none:0",
-            "statestore.cache.max.bytes",
-            0,
             "default.key.serde",
             Serdes.StringSerde.class,
             "default.value.serde",
@@ -48,15 +47,18 @@ final class Comparison {
     private Comparison() {}
 
     /** Asserts equal output, and returns the number of its records. */
-    static int run(Operation root, int depth, long seed) {
+    static int run(Operation root, int depth, boolean cached, long seed) {
+        var settings = new HashMap<>(SETTINGS);
+        settings.put("statestore.cache.max.bytes", cached ? 1 << 20 : 0);
         var ours = new StreamsBuilder();
         var theirs = new org.apache.kafka.streams.StreamsBuilder();
         var topology = new RandomTopology(Sources.of(ours), root, depth, seed);
         var twin = new RandomTopology(Sources.of(theirs), root, depth, seed);
         List<Item> input = input(twin.topics, twin.random);
-        List<Item> expected = runKafka(theirs.build(), input);
+        List<Item> expected = runKafka(theirs.build(), settings, input);
         for (boolean crashes : List.of(false, true)) {
-            assertThat(runOurs(ours.build(), input, crashes, topology.random).toString())
+            assertThat(runOurs(ours.build(), settings, input, crashes, topology.random)
+                            .toString())
                     .as("seed %d, depth %d, crashes %s: %s over %s", seed, depth, crashes, topology, input)
                     .isEqualTo(expected.toString());
         }
@@ -80,8 +82,9 @@ final class Comparison {
         return items;
     }
 
-    private static List<Item> runOurs(Topology topology, List<Item> input, boolean crashes, Random random) {
-        try (var driver = new TopologyDriver(topology, SETTINGS, 1)) {
+    private static List<Item> runOurs(
+            Topology topology, Map<String, Object> settings, List<Item> input, boolean crashes, Random random) {
+        try (var driver = new TopologyDriver(topology, settings, 1)) {
             driver.commitWhenTold();
             for (Item item : input) {
                 driver.createInputTopic(item.topic(), TEXT.serializer(), NUMBER.serializer())
@@ -90,6 +93,9 @@ final class Comparison {
                     driver.crash();
                 }
                 driver.commit();
+                if (crashes && random.nextInt(10) == 0) {
+                    driver.rebalance();
+                }
             }
             return driver
                     .createOutputTopic(RandomTopology.OUTPUT, TEXT.deserializer(), NUMBER.deserializer())
@@ -100,9 +106,10 @@ final class Comparison {
         }
     }
 
-    private static List<Item> runKafka(org.apache.kafka.streams.Topology topology, List<Item> input) {
+    private static List<Item> runKafka(
+            org.apache.kafka.streams.Topology topology, Map<String, Object> common, List<Item> input) {
         var settings = new Properties();
-        settings.putAll(SETTINGS);
+        settings.putAll(common);
         settings.put("default.dsl.store", "in_memory");
         settings.put("metric.reporters", "");
         // By default, Kafka Streams looks for closed windows only once per second of the wall clock.

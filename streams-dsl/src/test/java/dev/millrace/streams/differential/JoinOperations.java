@@ -28,6 +28,10 @@ final class JoinOperations {
                 Operation.stream(
                         "stream outerJoin", in -> in.stream().outerJoin(in.stream(), Functions::combine, windows(in))),
                 Operation.stream("stream joined with itself", JoinOperations::selfJoin),
+                Operation.stream("join with the stream's own aggregate", in -> {
+                    KStream<String, Integer> stream = in.stream().repartition();
+                    return stream.join(stream.groupByKey().reduce(Functions::combine), Functions::combine);
+                }),
                 Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combine)),
                 Operation.stream("table leftJoin", in -> in.stream()
                         .leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));

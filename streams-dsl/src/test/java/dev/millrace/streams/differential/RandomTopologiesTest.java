@@ -25,23 +25,35 @@ class RandomTopologiesTest {
     @ParameterizedTest
     @MethodSource("operations")
     void an_operator_on_its_own_gives_the_output_of_Kafka_Streams(Operation root) {
-        assertThat(compare(root, 1, 2)).as("records compared").isPositive();
+        assertThat(compare(root, 1, false, 2)).as("records compared").isPositive();
     }
 
     @ParameterizedTest
     @MethodSource("operations")
     @Tag("long")
     void a_tree_of_operators_gives_the_output_of_Kafka_Streams(Operation root) {
-        assertThat(compare(root, 2, 6) + compare(root, 3, 3) + compare(root, 4, 1))
+        assertThat(compare(root, 2, false, 6) + compare(root, 3, false, 3) + compare(root, 4, false, 1))
                 .as("records compared")
                 .isPositive();
     }
 
-    private static int compare(Operation root, int depth, int seeds) {
+    /** With caches, the order in which several stores are flushed is not defined, so these run alone. */
+    static Stream<Operation> operationsOfTables() {
+        return operations().filter(each -> each.name().matches("(named toTable|table|foreign-key).*"));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("operationsOfTables")
+    @Tag("long")
+    void an_operator_of_tables_gives_the_output_of_Kafka_Streams_with_caches_too(Operation root) {
+        assertThat(compare(root, 1, true, 2)).as("records compared").isPositive();
+    }
+
+    private static int compare(Operation root, int depth, boolean cached, int seeds) {
         var random = new Random(Objects.hash(FIRST_SEED, root.name(), depth));
         int records = 0;
         for (int run = 0; run < seeds * FACTOR; run++) {
-            records += Comparison.run(root, depth, random.nextLong());
+            records += Comparison.run(root, depth, cached, random.nextLong());
         }
         return records;
     }

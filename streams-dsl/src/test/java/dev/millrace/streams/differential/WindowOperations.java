@@ -49,6 +49,13 @@ final class WindowOperations {
                         .groupBy((window, value) -> KeyValue.pair(window.key(), value))
                         .reduce(Integer::sum, (sum, value) -> sum - value)),
                 Operation.stream("joined windows", WindowOperations::joined),
+                Operation.stream("joined sessions", WindowOperations::joinedSessions),
+                Operation.stream("lookup of a suppressed table", in -> in.stream()
+                        .leftJoin(
+                                in.table()
+                                        .suppress(
+                                                Suppressed.untilTimeLimit(in.duration(0, 8), BufferConfig.unbounded())),
+                                Functions::combine)),
                 Operation.stream(
                         "sliding windows",
                         in -> flatten(sliding(in)
@@ -135,8 +142,21 @@ final class WindowOperations {
         var windows = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4));
         KTable<Windowed<String>, Integer> left =
                 in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
+        KTable<Windowed<String>, Integer> right =
+                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
         return flatten(
-                left.join(in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine), Functions::combine));
+                in.random.nextBoolean()
+                        ? left.join(right, Functions::combine)
+                        : left.outerJoin(right, Functions::combine));
+    }
+
+    private static KStream<String, Integer> joinedSessions(RandomTopology in) {
+        SessionWindowedKStream<String, Integer> sessions = in.stream()
+                .repartition()
+                .filter((key, value) -> value != null)
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(in.duration(1, 5), Duration.ofDays(1)));
+        return flatten(sessions.reduce(Functions::combine).join(sessions.reduce(Integer::max), Functions::combine));
     }
 
     /** Only its retention keeps Kafka Streams from extending closed sessions, so it is exactly that of the open ones. */

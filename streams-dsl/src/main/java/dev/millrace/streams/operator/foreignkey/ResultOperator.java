@@ -59,9 +59,9 @@ final class ResultOperator extends ToTableOperator {
         }
         Object partner = format.readRightValue(response.value());
         if (value != null && (partner != null || left)) {
-            super.process(key, join(key, value, partner), timestampMs);
+            put(key, join(key, value, partner), timestampMs);
         } else if (response.reply() != Reply.QUIET_ANSWER || hasResult(key)) {
-            super.process(key, null, timestampMs);
+            put(key, null, timestampMs);
         }
     }
 
