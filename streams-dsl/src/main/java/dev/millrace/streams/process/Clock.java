@@ -9,4 +9,9 @@ public interface Clock {
      * Returns the time as of a few milliseconds ago. As cheap as reading a field, so it can be called after each record.
      */
     long roughlyNowMs();
+
+    /** Returns a time that stands still while the process is paused. */
+    default long runningMs() {
+        return roughlyNowMs();
+    }
 }

@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.process.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,6 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public final class Clients {
 
-    private static final long TRANSACTION_TIMEOUT_MS = 10_000;
     /** The default of Kafka's consumer. */
     private static final long MAX_POLL_INTERVAL_MS = 300_000;
 
@@ -175,7 +175,11 @@ public final class Clients {
         return supplier.producer(config);
     }
 
-    Producer<byte[], byte[]> producer(int thread) {
+    TransactionTimeout transactionTimeout(Clock clock) {
+        return new TransactionTimeout(settings.commitIntervalMs() + commitWaitMsMax, clock::runningMs);
+    }
+
+    Producer<byte[], byte[]> producer(int thread, TransactionTimeout timeout) {
         Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
@@ -186,9 +190,7 @@ public final class Clients {
         if (settings.exactlyOnce()) {
             config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
             config.put(ProducerConfig.ACKS_CONFIG, "all");
-            long timeoutMs = Math.max(
-                    TRANSACTION_TIMEOUT_MS, settings.commitIntervalMs() + commitWaitMsMax + TRANSACTION_TIMEOUT_MS);
-            config.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, (int) Math.min(Integer.MAX_VALUE, timeoutMs));
+            config.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, timeout.millis());
             config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, instanceId() + "-" + thread);
         } else {
             config.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);

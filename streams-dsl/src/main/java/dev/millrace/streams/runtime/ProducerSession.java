@@ -37,6 +37,7 @@ final class ProducerSession implements RecordCollector, Callback {
 
     private final Producer<byte[], byte[]> producer;
     private final boolean exactlyOnce;
+    private final TransactionTimeout timeout;
     private final Counters counters;
     /** The failure that ends the session; mostly set by the producer's own thread. */
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
@@ -47,15 +48,18 @@ final class ProducerSession implements RecordCollector, Callback {
     private boolean inTransaction;
     private boolean sent;
 
-    private ProducerSession(Producer<byte[], byte[]> producer, boolean exactlyOnce, Counters counters) {
+    private ProducerSession(
+            Producer<byte[], byte[]> producer, boolean exactlyOnce, TransactionTimeout timeout, Counters counters) {
         this.producer = producer;
         this.exactlyOnce = exactlyOnce;
+        this.timeout = timeout;
         this.counters = counters;
     }
 
     /** Opens a session and ends the open transaction of an earlier one with the same transactional id. */
-    static ProducerSession open(Producer<byte[], byte[]> producer, boolean exactlyOnce, Counters counters) {
-        var session = new ProducerSession(producer, exactlyOnce, counters);
+    static ProducerSession open(
+            Producer<byte[], byte[]> producer, boolean exactlyOnce, TransactionTimeout timeout, Counters counters) {
+        var session = new ProducerSession(producer, exactlyOnce, timeout, counters);
         if (session.exactlyOnce) {
             boolean ready = false;
             try {
@@ -172,6 +176,7 @@ final class ProducerSession implements RecordCollector, Callback {
         checkDelivered();
         try {
             begin();
+            timeout.onCommitStart();
             if (offsets.isEmpty()) {
                 // Or the client may let the end overtake what was sent just before it, which would then be of the next
                 // transaction: it looks for records to be sent before it looks for the end. Offsets are waited for, and
@@ -215,12 +220,16 @@ final class ProducerSession implements RecordCollector, Callback {
 
     /** Closes the producer and drops the records since the last commit: with exactly-once they never become visible. */
     void abandon() {
+        if (inTransaction) {
+            timeout.onFailure();
+        }
         producer.close(inTransaction ? ABORT_TIMEOUT : Duration.ZERO);
     }
 
     private void begin() {
         if (exactlyOnce && !inTransaction) {
             producer.beginTransaction();
+            timeout.onBegin();
             inTransaction = true;
         }
     }

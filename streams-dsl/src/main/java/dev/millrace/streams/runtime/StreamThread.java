@@ -82,6 +82,7 @@ public final class StreamThread implements Runnable {
     private final TaskScheduler scheduler;
     private final LocalRouting routing;
     private final long pollIntervalMsMax;
+    private final TransactionTimeout transactionTimeout;
     private final Backoff backoff = new Backoff();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -108,6 +109,7 @@ public final class StreamThread implements Runnable {
         this.tables = new LocalTables(engine.state, engine.stateSettings, engine.clock);
         this.consumer = engine.clients.mainConsumer(number, membership);
         this.admin = engine.clients.admin();
+        this.transactionTimeout = engine.clients.transactionTimeout(engine.clock);
         this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number));
         this.offsetReset = new OffsetReset(consumer, engine.clients::offsetReset, engine.frontEnd::wallClockMs);
         this.topics = new TopicCheck(
@@ -251,7 +253,8 @@ public final class StreamThread implements Runnable {
     private ProducerSession openSession() {
         ProducerSession open = session;
         if (open == null) {
-            open = ProducerSession.open(createProducer(), engine.settings.exactlyOnce(), engine.counters());
+            open = ProducerSession.open(
+                    createProducer(), engine.settings.exactlyOnce(), transactionTimeout, engine.counters());
             session = open;
         }
         return open;
@@ -260,7 +263,7 @@ public final class StreamThread implements Runnable {
     /** Returns a new producer. Once the settings have worked, a failure has another cause, such as the name service, and is retried. */
     private Producer<byte[], byte[]> createProducer() {
         try {
-            Producer<byte[], byte[]> producer = engine.clients.producer(number);
+            Producer<byte[], byte[]> producer = engine.clients.producer(number, transactionTimeout);
             hadProducer = true;
             return producer;
         } catch (KafkaException e) {

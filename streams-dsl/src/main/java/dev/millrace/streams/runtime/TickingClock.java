@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.process.Clock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The system's monotonic clock. A thread reads the time every few milliseconds, because a system call after each record
@@ -12,8 +13,13 @@ public final class TickingClock implements Clock, AutoCloseable {
 
     private static final long TICK_MS = 10;
 
+    /** A longer time between two ticks is a pause of the process. */
+    private static final long TICK_MS_MAX = 1000;
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile long notedMs = nowMs();
+
+    private final AtomicLong runningMs = new AtomicLong();
 
     private TickingClock() {}
 
@@ -41,6 +47,11 @@ public final class TickingClock implements Clock, AutoCloseable {
     }
 
     @Override
+    public long runningMs() {
+        return runningMs.get();
+    }
+
+    @Override
     public void close() {
         closed.countDown();
     }
@@ -48,7 +59,9 @@ public final class TickingClock implements Clock, AutoCloseable {
     private void tick() {
         try {
             while (!closed.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-                notedMs = nowMs();
+                long nowMs = nowMs();
+                runningMs.addAndGet(Math.min(nowMs - notedMs, TICK_MS_MAX));
+                notedMs = nowMs;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

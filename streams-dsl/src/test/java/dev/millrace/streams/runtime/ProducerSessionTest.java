@@ -9,6 +9,7 @@ import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.process.Counters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
@@ -26,8 +27,11 @@ class ProducerSessionTest {
             new MockProducer<>(false, null, new ByteArraySerializer(), new ByteArraySerializer());
     private final List<Exception> refusals = new ArrayList<>();
 
+    private long runningMs;
+    private final TransactionTimeout timeout = new TransactionTimeout(100, () -> runningMs);
+
     private ProducerSession open(boolean exactlyOnce) {
-        return ProducerSession.open(producer, exactlyOnce, new Counters());
+        return ProducerSession.open(producer, exactlyOnce, timeout, new Counters());
     }
 
     @Test
@@ -81,5 +85,33 @@ class ProducerSessionTest {
         producer.errorNext(new TimeoutException("No topic"));
         Throwable first = catchThrowable(session::flush);
         assertThatThrownBy(session::flush).isSameAs(first);
+    }
+
+    @Test
+    void a_transaction_whose_work_took_too_long_is_tried_again_with_more_time() {
+        var timeouts = new ArrayList<Integer>();
+        for (long workMs : List.of(15_000, 45_000, 200_000, 400_000, 200)) {
+            ProducerSession session = ProducerSession.open(
+                    new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()),
+                    true,
+                    timeout,
+                    new Counters());
+            session.send(RECORD, refusals::add);
+            runningMs += workMs;
+            session.abandon();
+            timeouts.add(timeout.millis());
+        }
+        assertThat(timeouts).containsExactly(40_400, 161_600, 300_000, 300_000, 10_100);
+    }
+
+    @Test
+    void a_commit_that_waits_for_the_brokers_does_not_raise_the_timeout() {
+        ProducerSession session = open(true);
+        session.send(RECORD, refusals::add);
+        producer.commitTransactionException = new TimeoutException("No broker");
+        assertThatThrownBy(() -> session.commitTransaction(Map.of(), null)).isInstanceOf(DeliveryException.class);
+        runningMs += 60_000;
+        session.abandon();
+        assertThat(timeout.millis()).isEqualTo(10_100);
     }
 }
