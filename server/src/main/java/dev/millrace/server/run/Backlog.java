@@ -92,8 +92,8 @@ final class Backlog {
                         "read the offsets of group " + part.group(),
                         admin.listConsumerGroupOffsets(part.group()).partitionsToOffsetAndMetadata());
         if (part.isJob() && description != null) {
-            // A rebalance may hide some of its partitions. A topic that a stable group lacks is one of an earlier
-            // topology.
+            // A rebalance may hide some of its partitions.
+            // A topic that a stable group does not read belongs to an earlier topology.
             boolean stable = description.groupState() == GroupState.STABLE;
             Set<String> read = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
             offsets.keySet().stream()

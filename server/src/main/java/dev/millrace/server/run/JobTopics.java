@@ -11,10 +11,4 @@ import java.util.regex.Pattern;
  * @param global the inputs of global tables, which its group does not read
  */
 record JobTopics(
-        Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs, Set<String> tables, Set<String> global) {
-
-    /** Describes a job without tables. */
-    JobTopics(Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs) {
-        this(inputs, inputPatterns, outputs, Set.of(), Set.of());
-    }
-}
+        Set<String> inputs, List<Pattern> inputPatterns, Set<String> outputs, Set<String> tables, Set<String> global) {}

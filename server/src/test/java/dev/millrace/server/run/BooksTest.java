@@ -12,8 +12,10 @@ import org.junit.jupiter.api.Test;
 class BooksTest {
 
     private static final Subscriber SINK = Subscriber.ofSink("table", Map.of("topics.regex", "shop_.*"));
-    private static final Subscriber JOB =
-            Subscriber.ofJob("sums", "sums", new JobTopics(Set.of("shop_orders", "shop_stock"), List.of(), Set.of()));
+    private static final Subscriber JOB = Subscriber.ofJob(
+            "sums",
+            "sums",
+            new JobTopics(Set.of("shop_orders", "shop_stock"), List.of(), Set.of(), Set.of(), Set.of()));
 
     private final Books books = new Books("shop_stock"::equals);
 

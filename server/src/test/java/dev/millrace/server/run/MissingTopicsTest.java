@@ -24,7 +24,8 @@ class MissingTopicsTest {
     }
 
     private static String ofJob(String... inputs) {
-        var job = Subscriber.ofJob("sums", "sums", new JobTopics(Set.of(inputs), List.of(), Set.of()));
+        var job = Subscriber.ofJob(
+                "sums", "sums", new JobTopics(Set.of(inputs), List.of(), Set.of(), Set.of(), Set.of()));
         return String.join("\n", verdicts(job, true));
     }
 
