@@ -51,6 +51,21 @@ public abstract class Operator {
     public void onIdle(Idleness idleness) {}
 
     /**
+     * Moves a clock that waits up to the watermark, and sends the results that this releases. Operators upstream are flushed by then.
+     *
+     * @return false if the time was up before all were sent; the operator is called again after a commit
+     * @see dev.millrace.streams.plan.WatermarkPlan
+     */
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return true;
+    }
+
+    /** Returns a lower bound on the timestamps of the results that the operator would still hold back at an event time, or the greatest time. */
+    public long earliestHeldMs(long timeMs) {
+        return Long.MAX_VALUE;
+    }
+
+    /**
      * Sends the results and changes that a commit must include. Operators upstream have done so by then.
      *
      * @return false if the time was up before all were sent, or if a {@link Caller} has open calls

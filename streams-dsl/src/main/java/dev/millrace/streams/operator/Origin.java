@@ -9,10 +9,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record null for a result that no single record has caused
  * @param headers those that a sink writes with the result
+ * @param timestampMs the record's event time
+ * @param sourceTimeMs the event time that its partition had reached, in the input of the application
  */
 public record Origin(
         @Nullable ConsumerRecord<byte[], byte[]> record,
-        @Nullable Headers headers) {
+        @Nullable Headers headers,
+        long timestampMs,
+        long sourceTimeMs) {
 
-    public static final Origin NONE = new Origin(null, null);
+    public static final Origin NONE = new Origin(null, null, EventClock.UNKNOWN, EventClock.UNKNOWN);
+
+    public Origin withHeaders(@Nullable Headers others) {
+        return new Origin(record, others, timestampMs, sourceTimeMs);
+    }
 }

@@ -52,6 +52,11 @@ public record InternalTopics(String applicationId, TopologyPlan plan, Map<String
     }
 
     @Override
+    public WatermarkPlan watermarkPlan() {
+        return WatermarkPlan.of(this);
+    }
+
+    @Override
     public Set<String> externalInputs() {
         return plan.externalSourceTopics();
     }

@@ -62,7 +62,7 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
         return new TopicFlow(Collections.unmodifiableMap(ordered), Set.copyOf(holders));
     }
 
-    private static boolean writesDeferredWork(PlanNode sink) {
+    static boolean writesDeferredWork(PlanNode sink) {
         return sink.parents().get(0).step() instanceof Step.SideStream stream && stream.side() == Side.DEFERRED;
     }
 

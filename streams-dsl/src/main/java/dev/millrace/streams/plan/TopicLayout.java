@@ -33,6 +33,10 @@ public interface TopicLayout {
         return InputPlan.NONE;
     }
 
+    default WatermarkPlan watermarkPlan() {
+        return WatermarkPlan.NONE;
+    }
+
     /** Returns this layout with other names on the broker for some internal topics. */
     TopicLayout withNames(Map<String, String> renamed);
 

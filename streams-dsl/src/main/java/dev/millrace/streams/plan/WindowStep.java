@@ -63,6 +63,15 @@ public sealed interface WindowStep extends Step {
             return Millis.sum(greatest(windowing -> windowing.lastEndMs(timeMs)), closingDelayMs());
         }
 
+        /** Returns the earliest timestamp that the result of a window with the closing time can have. */
+        public long earliestResultMs(long closingMs) {
+            long endMs = closingMs - closingDelayMs();
+            return windowings.stream()
+                    .mapToLong(windowing -> windowing.earliestResultMs(endMs))
+                    .min()
+                    .orElseThrow();
+        }
+
         private long greatest(ToLongFunction<Windowing> measure) {
             return windowings.stream().mapToLong(measure).max().orElseThrow();
         }

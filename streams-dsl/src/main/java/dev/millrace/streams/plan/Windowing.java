@@ -18,6 +18,12 @@ public sealed interface Windowing {
     /** Returns the latest end of a window whose records are no newer than the time. */
     long lastEndMs(long timeMs);
 
+    /** Returns the earliest end of a window with a record of the time. */
+    long firstEndMs(long timeMs);
+
+    /** Returns the earliest timestamp that the result of a window can have, which is that of its newest record. */
+    long earliestResultMs(long endMs);
+
     default long closingMs(long endMs) {
         return Millis.sum(endMs, closingDelayMs());
     }
@@ -39,6 +45,16 @@ public sealed interface Windowing {
         public long lastEndMs(long timeMs) {
             return windows.endOf(windows.latestStart(timeMs));
         }
+
+        @Override
+        public long firstEndMs(long timeMs) {
+            return windows.endOf(windows.earliestStart(timeMs));
+        }
+
+        @Override
+        public long earliestResultMs(long endMs) {
+            return windows.earliestStart(endMs - 1);
+        }
     }
 
     record Sliding(SlidingWindows windows) implements Windowing {
@@ -57,6 +73,16 @@ public sealed interface Windowing {
         public long lastEndMs(long timeMs) {
             return Millis.sum(timeMs, windows.timeDifferenceMs());
         }
+
+        @Override
+        public long firstEndMs(long timeMs) {
+            return timeMs;
+        }
+
+        @Override
+        public long earliestResultMs(long endMs) {
+            return endMs - windows.timeDifferenceMs();
+        }
     }
 
     record Sessions(SessionWindows windows) implements Windowing {
@@ -74,6 +100,16 @@ public sealed interface Windowing {
         @Override
         public long lastEndMs(long timeMs) {
             return timeMs;
+        }
+
+        @Override
+        public long firstEndMs(long timeMs) {
+            return timeMs;
+        }
+
+        @Override
+        public long earliestResultMs(long endMs) {
+            return endMs;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
+import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -13,16 +14,20 @@ final class ChainSource implements TaskGraph.Source {
 
     private final SourceOperator source;
     private final TaskContext context;
+    private final boolean isRepartitioned;
     private @Nullable Object key;
     private @Nullable Object value;
+    private long reachedMs;
 
-    ChainSource(SourceOperator source, TaskContext context) {
+    ChainSource(SourceOperator source, TaskContext context, boolean isRepartitioned) {
+        this.isRepartitioned = isRepartitioned;
         this.source = source;
         this.context = context;
     }
 
     @Override
     public long prepare(ConsumerRecord<byte[], byte[]> record, long partitionTimeMs) {
+        reachedMs = partitionTimeMs;
         SerdeUse serde = source.serdes.key();
         byte[] bytes = record.key();
         try {
@@ -69,7 +74,11 @@ final class ChainSource implements TaskGraph.Source {
 
     @Override
     public void process(ConsumerRecord<byte[], byte[]> record, long timestampMs) {
-        context.at(record);
+        context.at(record, timestampMs, isRepartitioned ? timestampMs : reachedMs);
+        Origin behind = isRepartitioned ? SourceTimes.read(record, timestampMs) : null;
+        if (behind != null) {
+            context.setOrigin(behind);
+        }
         TaskTime time = context.time;
         if (time == null) {
             source.process(key, value, timestampMs);

@@ -51,6 +51,11 @@ final class CommittedNumbers {
         return Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX) + tag;
     }
 
+    /** Returns a number that an offset was committed with, or -1. */
+    static long read(@Nullable OffsetAndMetadata offset, String owner, char tag) {
+        return OffsetMetadata.numbers(offset).getOrDefault(nameOf(owner, tag), -1L);
+    }
+
     EventClock openClock(String changelog, long graceMs, TimePolicy policy) {
         // Offsets of format 2 and earlier have only the times of their partitions.
         CommittedLong timeMs = open(changelog, 't', committed.isEmpty() ? partitionTimeMs : EventClock.UNKNOWN);

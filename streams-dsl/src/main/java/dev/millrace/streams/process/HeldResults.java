@@ -23,7 +23,7 @@ final class HeldResults {
 
     /** Returns the mark that an offset was committed with. */
     static long markMs(String operator, @Nullable OffsetAndMetadata committed) {
-        return OffsetMetadata.numbers(committed).getOrDefault(CommittedNumbers.nameOf(operator, TAG), CatchUp.UNKNOWN);
+        return CommittedNumbers.read(committed, operator, TAG);
     }
 
     void onSent(long timeMs) {

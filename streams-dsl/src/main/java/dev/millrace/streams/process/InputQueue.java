@@ -5,6 +5,7 @@ import dev.millrace.streams.plan.TimePolicy;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ final class InputQueue {
     private long partitionTimeMs;
     private long previousMs = NO_TIMESTAMP;
 
+    /** No later record with an event time has been processed. */
+    private long lastOffset;
+
     /** The event time of a head that jumps, and the first other event time behind it. */
     private long jumpMs = NO_TIMESTAMP;
 
@@ -39,11 +43,13 @@ final class InputQueue {
     /** Since when the task has waited for this partition while others had records; null while it does not. */
     private @Nullable Long emptySinceMs;
 
-    InputQueue(TopicPartition partition, TaskGraph.Source source, InputRule rule, long partitionTimeMs) {
+    InputQueue(
+            TopicPartition partition, TaskGraph.Source source, InputRule rule, @Nullable OffsetAndMetadata committed) {
         this.rule = rule;
         this.partition = partition;
         this.source = source;
-        this.partitionTimeMs = partitionTimeMs;
+        this.partitionTimeMs = OffsetMetadata.partitionTimeMs(committed);
+        this.lastOffset = committed == null ? -1 : committed.offset() - 1;
     }
 
     void add(List<ConsumerRecord<byte[], byte[]>> polled) {
@@ -69,6 +75,16 @@ final class InputQueue {
 
     long partitionTimeMs() {
         return partitionTimeMs;
+    }
+
+    /**
+     * Returns the time of the last watermark that the processed records have reached.
+     *
+     * @param fetchedUntil the offset after the last added record or marker
+     */
+    long watermarkMs(Watermarks watermarks, long fetchedUntil) {
+        long waitingOffset = firstWaitingOffset();
+        return watermarks.timeMs(waitingOffset >= 0 ? waitingOffset : fetchedUntil, lastOffset);
     }
 
     /** Returns the offset of the first unprocessed record, or -1 if all are processed. */
@@ -139,6 +155,7 @@ final class InputQueue {
             throw new IllegalStateException("Nothing waits in " + partition);
         }
         head = null;
+        lastOffset = record.offset();
         if (headTimestampMs != previousMs) {
             // A jump counts once a second record with another time confirms it.
             partitionTimeMs =

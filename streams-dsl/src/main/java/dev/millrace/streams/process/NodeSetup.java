@@ -265,7 +265,11 @@ final class NodeSetup implements OperatorSetup {
 
     @Override
     public EventClock clock(StoreSpec store, long graceMs) {
-        return numbers.openClock(topics.changelog(store), graceMs, topics.plan().time());
+        String changelog = topics.changelog(store);
+        EventClock clock = numbers.openClock(changelog, graceMs, topics.plan().time());
+        return context.watermarks.waits(node)
+                ? clock.waiting(numbers.open(changelog, 'h', clock.timeMs()), context::sourceTimeMs)
+                : clock;
     }
 
     @Override

@@ -36,13 +36,14 @@ public final class OperatorChain implements TaskGraph {
     /** Sources by the topic's name on the broker. */
     private final Map<String, SourceOperator> sources = new HashMap<>();
 
+    private final TaskWatermarks watermarks;
     private final WindowClosing closing;
     private final Caller[] callers;
 
     private long lastRecordMs;
 
     public OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
-        this.context = new TaskContext(task.id(), task.collector(), blueprint);
+        this.context = new TaskContext(task, blueprint);
         this.topics = blueprint.topics();
         this.numbers = new CommittedNumbers(task.committed().values());
         for (PlanNode node : sub.nodes()) {
@@ -56,7 +57,8 @@ public final class OperatorChain implements TaskGraph {
         }
         this.callers = operators.stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
         this.inputs = topics.inputPlan();
-        this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers);
+        this.watermarks = new TaskWatermarks(task, nodes, topics, numbers);
+        this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers, watermarks);
     }
 
     @Override
@@ -112,7 +114,9 @@ public final class OperatorChain implements TaskGraph {
     @Override
     public @Nullable Source source(String topic) {
         SourceOperator source = sources.get(topic);
-        return source == null ? null : new ChainSource(source, context);
+        return source == null
+                ? null
+                : new ChainSource(source, context, topics.repartitionTopics().contains(topic));
     }
 
     @Override
@@ -135,6 +139,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public void beforeStep() {
+        watermarks.resume();
         for (Caller caller : callers) {
             caller.forwardResults();
         }
@@ -156,6 +161,10 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean isFull() {
+        return watermarks.isBehind() || callsAreFull();
+    }
+
+    private boolean callsAreFull() {
         for (Caller caller : callers) {
             if (caller.isFull()) {
                 return true;
@@ -175,17 +184,30 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean closeWindows(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
-        // The commit after this step waits for all calls, so results must not pile up before them.
-        return closing.close(inputs, lastRecordMs, () -> isFull() || timeIsUp.getAsBoolean());
+        return closing.close(inputs, lastRecordMs, releaseLimit(timeIsUp));
+    }
+
+    /** Returns when to stop sending held results. The next commit waits for all calls, so results must not pile up before them. */
+    private BooleanSupplier releaseLimit(BooleanSupplier timeIsUp) {
+        return () -> callsAreFull() || timeIsUp.getAsBoolean();
+    }
+
+    @Override
+    public void onWatermark(String topic, long watermarkMs, long eventTimeMs) {
+        watermarks.onInput(topic, watermarkMs, eventTimeMs);
     }
 
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
-        for (NodeSetup node : nodes.values()) {
-            if (!node.flush(timeIsUp)) {
+        long nowMs = context.wallClockMs();
+        BooleanSupplier limit = releaseLimit(timeIsUp);
+        for (Map.Entry<PlanNode, NodeSetup> node : nodes.entrySet()) {
+            watermarks.advance(node.getKey(), nowMs, limit);
+            if (!node.getValue().flush(timeIsUp)) {
                 return false;
             }
         }
+        watermarks.onFlushed();
         if (!context.collector.isAtLeastOnce()) {
             expire();
         }
@@ -195,12 +217,14 @@ public final class OperatorChain implements TaskGraph {
 
     /** Deletes expired state. With at-least-once, that has to wait until the clocks are committed. */
     void expire() {
-        operators.forEach(Operator::expire);
+        if (!watermarks.isBehind()) {
+            operators.forEach(Operator::expire);
+        }
     }
 
     @Override
     public boolean commitRequested() {
-        return context.commitRequested;
+        return context.commitRequested || watermarks.isBehind();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.Tables;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -59,19 +61,15 @@ public final class StreamTask {
 
     /** Creates a task with the operators of another front end. */
     public StreamTask(TaskSetup setup, TaskGraph graph) {
-        this(setup.id(), graph, setup.counters(), setup.partitionTimesMs());
-    }
-
-    private StreamTask(TaskId id, TaskGraph graph, Counters counters, Map<TopicPartition, Long> partitionTimesMs) {
-        this.id = id;
+        this.id = setup.id();
         this.graph = graph;
-        this.counters = counters;
-        partitionTimesMs.forEach((partition, timeMs) -> {
+        this.counters = setup.counters();
+        setup.committed().forEach((partition, offset) -> {
             TaskGraph.Source source = graph.source(partition.topic());
             if (source == null) {
                 throw new IllegalArgumentException("Task " + id + " does not read " + partition);
             }
-            byPartition.put(partition, new InputQueue(partition, source, graph.ruleOf(partition.topic()), timeMs));
+            byPartition.put(partition, new InputQueue(partition, source, graph.ruleOf(partition.topic()), offset));
         });
         merge = new InputMerge(byPartition.values());
     }
@@ -171,6 +169,21 @@ public final class StreamTask {
                         queue.size() > 0))
                 .toList();
         return graph.closeWindows(inputs, lastRecordMs, timeIsUp);
+    }
+
+    /**
+     * Takes the watermarks that the task has reached. Its next flush closes windows by them.
+     *
+     * @param positions returns the offset of the next record to be added
+     */
+    public void onWatermarks(Map<TopicPartition, Watermarks> watermarks, ToLongFunction<TopicPartition> positions) {
+        for (InputQueue queue : byPartition.values()) {
+            TopicPartition partition = queue.partition;
+            Watermarks known = watermarks.get(partition);
+            long watermarkMs =
+                    known == null ? EventClock.UNKNOWN : queue.watermarkMs(known, positions.applyAsLong(partition));
+            graph.onWatermark(partition.topic(), watermarkMs, queue.partitionTimeMs());
+        }
     }
 
     /** Sends the updates of all stores downstream and to the changelogs. Required before each commit. */

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
+import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.json.NotJsonException;
 import java.io.PrintWriter;
@@ -35,13 +37,17 @@ final class TaskContext implements OperatorContext {
     final TaskId taskId;
     final RecordCollector collector;
     final HeldChanges changes;
+    final WatermarkPlan watermarks;
     final Counters counters;
     final DropReport drops = new DropReport();
     private final FailurePolicy policy;
     private final InstantSource wallClock;
+    private final SourceTimes sourceTimes;
     private @Nullable ConsumerRecord<byte[], byte[]> record;
     private boolean hadRecords;
     private @Nullable Headers headers;
+    private long recordMs = EventClock.UNKNOWN;
+    private long sourceTimeMs = EventClock.UNKNOWN;
 
     /** Null in a task without processors. */
     @Nullable
@@ -52,19 +58,29 @@ final class TaskContext implements OperatorContext {
 
     boolean commitRequested;
 
-    TaskContext(TaskId taskId, RecordCollector collector, TaskBlueprint blueprint) {
-        this.taskId = taskId;
-        this.collector = collector;
+    TaskContext(TaskSetup task, TaskBlueprint blueprint) {
+        this.taskId = task.id();
+        this.collector = task.collector();
+        this.watermarks = task.watermarks();
+        this.sourceTimes = new SourceTimes(watermarks);
         this.changes = new HeldChanges(collector, taskId.partition());
         this.policy = blueprint.failurePolicy();
         this.counters = blueprint.counters();
         this.wallClock = blueprint.wallClock();
     }
 
-    void at(ConsumerRecord<byte[], byte[]> current) {
+    /** Makes a record the current one. The times are those of its {@link Origin}. */
+    void at(ConsumerRecord<byte[], byte[]> current, long timestampMs, long sourceMs) {
+        recordMs = timestampMs;
+        sourceTimeMs = sourceMs;
         record = current;
         headers = current.headers();
         hadRecords = true;
+    }
+
+    /** Returns the source time of the current record's result. A result with a timestamp of its own, as from a cache, is not behind any. */
+    long sourceTimeMs(long timestampMs) {
+        return timestampMs == recordMs ? Math.max(timestampMs, sourceTimeMs) : timestampMs;
     }
 
     /** Returns whether the task has had a record since the last call. */
@@ -86,13 +102,15 @@ final class TaskContext implements OperatorContext {
 
     @Override
     public Origin origin() {
-        return new Origin(record, headers);
+        return new Origin(record, headers, recordMs, sourceTimeMs);
     }
 
     @Override
     public void setOrigin(Origin origin) {
         record = origin.record();
         headers = origin.headers();
+        recordMs = origin.timestampMs();
+        sourceTimeMs = origin.sourceTimeMs();
     }
 
     @Override
@@ -108,7 +126,9 @@ final class TaskContext implements OperatorContext {
 
     /** Sends a record of a sink. Only these may be left out: a refused change of a store or dead letter fails the task. */
     void write(
-            String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers headers) {
+            String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers given) {
+        long sourceMs = sourceTimeMs(timestampMs);
+        Headers headers = sourceMs > timestampMs ? sourceTimes.addTo(given, topic, timestampMs, sourceMs) : given;
         if (policy.production() == FailureResponse.FAIL) {
             collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers);
             return;

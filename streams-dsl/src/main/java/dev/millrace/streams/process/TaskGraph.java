@@ -65,7 +65,7 @@ public interface TaskGraph extends AutoCloseable {
 
     default void afterStep(long nowMs) {}
 
-    /** Returns whether the next record has to wait for open calls. Called before each record. */
+    /** Returns whether the next record has to wait for open calls or a commit. Called before each record. */
     default boolean isFull() {
         return false;
     }
@@ -84,6 +84,13 @@ public interface TaskGraph extends AutoCloseable {
     default boolean closeWindows(List<Input> inputs, long lastRecordMs, BooleanSupplier timeIsUp) {
         return true;
     }
+
+    /**
+     * Takes the watermark of an input partition. The next flush passes it through the operators.
+     *
+     * @param eventTimeMs the highest one of the partition's processed records
+     */
+    default void onWatermark(String topic, long watermarkMs, long eventTimeMs) {}
 
     /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */
     boolean flush(BooleanSupplier timeIsUp);

@@ -1,8 +1,8 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.state.Tables;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -18,7 +18,18 @@ public record TaskSetup(
         Map<TopicPartition, @Nullable OffsetAndMetadata> committed,
         RecordCollector collector,
         Counters counters,
-        Tables tables) {
+        Tables tables,
+        WatermarkPlan watermarks) {
+
+    /** Creates the surroundings of a task whose clocks move with each record. */
+    public TaskSetup(
+            TaskId id,
+            Map<TopicPartition, @Nullable OffsetAndMetadata> committed,
+            RecordCollector collector,
+            Counters counters,
+            Tables tables) {
+        this(id, committed, collector, counters, tables, WatermarkPlan.NONE);
+    }
 
     /** Creates the surroundings of a task whose tables are in memory. */
     public TaskSetup(
@@ -27,12 +38,5 @@ public record TaskSetup(
             RecordCollector collector,
             Counters counters) {
         this(id, committed, collector, counters, Tables.IN_MEMORY);
-    }
-
-    /** Returns the highest committed event time of each input partition, -1 for new ones. */
-    public Map<TopicPartition, Long> partitionTimesMs() {
-        var times = new LinkedHashMap<TopicPartition, Long>();
-        committed.forEach((partition, offset) -> times.put(partition, OffsetMetadata.partitionTimeMs(offset)));
-        return times;
     }
 }

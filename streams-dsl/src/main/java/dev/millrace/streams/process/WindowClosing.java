@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides for each operator of a task whether its input is idle or has ended, and lets it close its windows then. */
@@ -20,7 +21,7 @@ final class WindowClosing {
 
     /** @param topics those that the operator's records come from */
     private record Stage(
-            NodeSetup node, Set<String> topics, @Nullable HeldResults held) {}
+            NodeSetup node, Set<String> topics, @Nullable HeldResults held, LongSupplier clockLimitMs) {}
 
     private final List<Stage> stages = new ArrayList<>();
     private final List<HeldResults> marks = new ArrayList<>();
@@ -31,7 +32,8 @@ final class WindowClosing {
             Map<PlanNode, NodeSetup> nodes,
             InternalTopics topics,
             TopicFlow flow,
-            CommittedNumbers numbers) {
+            CommittedNumbers numbers,
+            TaskWatermarks watermarks) {
         this.idleMs = topics.plan().time().idleMs();
         Map<PlanNode, TopicFlow.Feed> feeds = TopicFlow.feedsOf(sub, topics);
         nodes.forEach((node, setup) -> {
@@ -40,7 +42,8 @@ final class WindowClosing {
                 held = new HeldResults(node.name(), numbers, flow.isFedBy(node.name()));
                 marks.add(held);
             }
-            stages.add(new Stage(setup, requireNonNull(feeds.get(node)).topics(), held));
+            stages.add(new Stage(
+                    setup, requireNonNull(feeds.get(node)).topics(), held, () -> watermarks.clockLimitMs(node)));
         });
     }
 
@@ -63,8 +66,9 @@ final class WindowClosing {
             if (stage.held() != null) {
                 // A busy operator has sent what its event time has closed. On old input, that keeps the windows
                 // downstream open.
-                long eventTimeMs =
-                        own.stream().mapToLong(Input::eventTimeMs).max().orElse(CatchUp.UNKNOWN);
+                long eventTimeMs = Math.min(
+                        stage.clockLimitMs().getAsLong(),
+                        own.stream().mapToLong(Input::eventTimeMs).max().orElse(CatchUp.UNKNOWN));
                 stage.held()
                         .onSent(idleness != null ? asOfMs : Math.min(asOfMs, Math.min(eventTimeMs, CatchUp.END - 1)));
             }

@@ -88,9 +88,12 @@ final class Committer {
                 || flushing
                 || tables.memoryIsUsedUp()
                 || new OrderedCommit(tasks.runningTasks()).isUrgent()
-                || tasks.runningTasks().stream().anyMatch(task -> task.graph().commitRequested());
+                || tasks.commitRequested();
         if (!requested && untilDueMs() > 0) {
             return;
+        }
+        if (!flushing && !engine.paused.getAsBoolean()) {
+            tasks.onWatermarks(engine.input.watermarks());
         }
         flushing = !flush(timeMs);
         if (flushing) {

@@ -11,6 +11,7 @@ import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.RecordCollector;
@@ -47,6 +48,7 @@ public final class Engine {
 
     final InputPlan inputPlan;
     final List<LocalRoute> localRoutes;
+    final WatermarkPlan watermarkPlan;
 
     /** Published by the {@link InputWatcher}. */
     volatile InputStatus input = InputStatus.NONE;
@@ -66,6 +68,7 @@ public final class Engine {
         this.frontEnd = frontEnd;
         this.topics = frontEnd.topics();
         this.inputPlan = topics.inputPlan();
+        this.watermarkPlan = topics.watermarkPlan();
         this.processId = processId;
         this.clients = new Clients(settings, frontEnd, processId);
         this.localRoutes = clients.partitionsByHash() ? frontEnd.localRoutes() : List.of();

@@ -1,7 +1,9 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Backfills;
+import dev.millrace.streams.process.WatermarkTracker;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -34,7 +36,7 @@ public final class InputProgress {
      * <p>Offsets are requested before the ends. So the results of all input below the committed offsets are below the ends
      * of the repartition topics; if those ends are committed as well, no record is on its way between sub-topologies.
      *
-     * <p>The rows that an added operator has yet to receive count as input. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
+     * <p>The rows that an added operator has yet to receive count as input, and so do results that wait for a watermark. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
      *
      * @throws org.apache.kafka.common.errors.ApiException if the brokers don't answer
      */
@@ -46,7 +48,19 @@ public final class InputProgress {
             return false;
         }
         return hasReached(topics, offsetsOf(committed))
-                && hasReached(engine.topics.globalTopics(), engine.globalOffsets);
+                && hasReached(engine.topics.globalTopics(), engine.globalOffsets)
+                && hasReleasedResults(committed);
+    }
+
+    /** Returns whether no result waits for a watermark that is still to come. */
+    private boolean hasReleasedResults(Map<TopicPartition, OffsetAndMetadata> committed) throws InterruptedException {
+        WatermarkPlan plan = engine.watermarkPlan;
+        if (!plan.delaysResults()) {
+            return true;
+        }
+        Set<TopicPartition> partitions = partitions(plan.topics());
+        return !plan.withPartitionsOf(partitions).delaysResults()
+                || WatermarkTracker.areSettled(plan, committed, partitions);
     }
 
     /** Returns whether the application has committed all records of these topics, or they have none. */

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.process.Watermarks;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
@@ -7,9 +8,11 @@ import org.apache.kafka.common.TopicPartition;
  * The latest findings of the {@link InputWatcher}.
  *
  * @param caughtUpMs see {@link dev.millrace.streams.process.CatchUp}; empty unless windows close by it
+ * @param watermarks see {@link dev.millrace.streams.process.WatermarkTracker}
  * @param tablesLoading whether the tables that go first have yet to catch up with the start of this instance
  */
-record InputStatus(Map<TopicPartition, Long> caughtUpMs, boolean tablesLoading) {
+record InputStatus(
+        Map<TopicPartition, Long> caughtUpMs, Map<TopicPartition, Watermarks> watermarks, boolean tablesLoading) {
 
-    static final InputStatus NONE = new InputStatus(Map.of(), false);
+    static final InputStatus NONE = new InputStatus(Map.of(), Map.of(), false);
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.CatchUp;
+import dev.millrace.streams.process.WatermarkTracker;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the progress of all instances through their committed offsets, and publishes an {@link InputStatus} for the stream threads. It has a
- * thread of its own, and sends requests only while tables load, while the input ends, or if windows close on idle input. Any thread.
+ * thread of its own, and sends requests only while tables load, while the input ends, or if windows close by watermarks or on idle input. Any thread.
  */
 public final class InputWatcher implements AutoCloseable {
 
@@ -32,13 +33,19 @@ public final class InputWatcher implements AutoCloseable {
     /** The pause between two checks is this fraction of the idle timeout, or of the time that a load or an end has taken so far. */
     private static final int CHECKS_PER_WAIT = 8;
 
+    /** The longest pause between two checks while results wait for watermarks. */
+    private static final long WATERMARK_PAUSE_MS = 500;
+
     private final Engine engine;
     private final InputPlan plan;
+    private final boolean hasWatermarks;
     private final Runnable requestCommits;
     private final Thread thread;
 
     // The watcher's thread only.
     private final CatchUp idle;
+    private final WatermarkTracker watermarks;
+    private boolean resultsWait;
     private @Nullable CatchUp loading;
     private @Nullable CatchUp ending;
 
@@ -56,8 +63,8 @@ public final class InputWatcher implements AutoCloseable {
         var watcher = new InputWatcher(engine, requestCommits);
         watcher.thread.setDaemon(true);
         watcher.thread.setUncaughtExceptionHandler((failed, cause) -> onFailure.accept(cause));
-        if (watcher.plan.loadsTables() || watcher.closesWhenIdle()) {
-            engine.input = new InputStatus(Map.of(), watcher.plan.loadsTables());
+        if (watcher.plan.loadsTables() || watcher.watchesAlways()) {
+            engine.input = new InputStatus(Map.of(), Map.of(), watcher.plan.loadsTables());
             watcher.thread.start();
         }
         return watcher;
@@ -66,9 +73,12 @@ public final class InputWatcher implements AutoCloseable {
     private InputWatcher(Engine engine, Runnable requestCommits) {
         this.engine = engine;
         this.plan = engine.inputPlan;
+        this.hasWatermarks = !engine.watermarkPlan.topics().isEmpty();
         this.requestCommits = requestCommits;
         this.thread = new Thread(this::run, engine.settings.applicationId() + "-input-watcher");
         this.idle = new CatchUp(plan.flow());
+        this.watermarks = new WatermarkTracker(engine.watermarkPlan);
+        this.resultsWait = engine.watermarkPlan.delaysResults();
         this.loading = plan.loadsTables() ? new CatchUp(plan.tables()) : null;
         this.waitingSinceMs = engine.clock.nowMs();
     }
@@ -87,11 +97,14 @@ public final class InputWatcher implements AutoCloseable {
     }
 
     private void run() {
-        Admin admin = engine.clients.admin();
+        Admin admin = null;
         try {
             while (true) {
-                requestCommits.run();
+                if (needsCommits()) {
+                    requestCommits.run();
+                }
                 pause();
+                admin = admin == null ? engine.clients.admin() : admin; // The first pause keeps it out of the start.
                 try {
                     check(new InputProgress(engine, admin));
                 } catch (RetriableException e) {
@@ -104,17 +117,28 @@ public final class InputWatcher implements AutoCloseable {
         } catch (InterruptedException closing) {
             LOG.debug("The watcher ends: application={}", engine.settings.applicationId());
         } finally {
-            admin.close(Duration.ZERO);
+            if (admin != null) {
+                admin.close(Duration.ZERO);
+            }
         }
     }
 
+    /** With exactly-once, released results show only at a commit anyway. Expired state can wait for one with either guarantee. */
+    private synchronized boolean needsCommits() {
+        return loading != null
+                || endOfInput != null
+                || closesWhenIdle()
+                || (resultsWait && !engine.settings.exactlyOnce());
+    }
+
     private synchronized void pause() throws InterruptedException {
-        while (loading == null && endOfInput == null && !closesWhenIdle()) {
+        while (loading == null && endOfInput == null && !watchesAlways()) {
             wait();
         }
         long waitedMs = loading != null || endOfInput != null ? engine.clock.nowMs() - waitingSinceMs : Long.MAX_VALUE;
         long pauseMs = Math.min(waitedMs, plan.time().idleMs()) / CHECKS_PER_WAIT;
-        TimeUnit.MILLISECONDS.timedWait(this, Math.max(PAUSE_MS_MIN, Math.min(pauseMs, PAUSE_MS_MAX)));
+        TimeUnit.MILLISECONDS.timedWait(
+                this, Math.max(PAUSE_MS_MIN, Math.min(pauseMs, resultsWait ? WATERMARK_PAUSE_MS : PAUSE_MS_MAX)));
         if (endOfInput != null && ending == null) {
             ending = new CatchUp(plan.flow());
         }
@@ -123,7 +147,10 @@ public final class InputWatcher implements AutoCloseable {
     private void check(InputProgress progress) throws InterruptedException {
         long nowMs = System.currentTimeMillis();
         Map<TopicPartition, OffsetAndMetadata> committed = progress.committed();
+        long betweenMs = engine.clock.nowMs();
         Map<TopicPartition, Long> ends = progress.ends(plan.flow().feeds().keySet());
+        watermarks.onOffsets(committed, betweenMs, ends, ending != null);
+        resultsWait = engine.watermarkPlan.withPartitionsOf(ends.keySet()).delaysResults();
         if (loading != null) {
             loading.onOffsets(nowMs, committed, ends);
             if (loading.overallMs() != CatchUp.UNKNOWN) {
@@ -148,13 +175,17 @@ public final class InputWatcher implements AutoCloseable {
     }
 
     private void publish(Map<TopicPartition, Long> caughtUpMs) {
-        engine.input = new InputStatus(caughtUpMs, loading != null);
+        engine.input = new InputStatus(caughtUpMs, watermarks.byPartition(), loading != null);
     }
 
     private synchronized CompletableFuture<Void> takeEndOfInput() {
         CompletableFuture<Void> taken = requireNonNull(endOfInput);
         endOfInput = null;
         return taken;
+    }
+
+    private boolean watchesAlways() {
+        return hasWatermarks || closesWhenIdle();
     }
 
     private boolean closesWhenIdle() {

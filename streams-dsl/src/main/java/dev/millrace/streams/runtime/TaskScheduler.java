@@ -58,6 +58,9 @@ final class TaskScheduler {
             workLeft = !paused && process();
         }
         maybeCommit(session);
+        if (!paused && !tasks.hasOpenCalls()) {
+            workLeft |= tasks.commitRequested(); // Released results may need several commits.
+        }
     }
 
     /** Forgets the unfinished work, after its tasks were dropped. */

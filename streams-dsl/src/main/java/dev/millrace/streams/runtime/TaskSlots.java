@@ -5,6 +5,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
+import dev.millrace.streams.process.Watermarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,6 +89,15 @@ final class TaskSlots {
 
     boolean hasOpenCalls() {
         return callWaitMs() != Caller.NO_CALLS;
+    }
+
+    boolean commitRequested() {
+        for (StreamTask task : runningTasks) {
+            if (task.graph().commitRequested()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     List<AssignedTask> assignedTasks() {
@@ -233,6 +243,13 @@ final class TaskSlots {
         }
     }
 
+    /** Passes the watermarks of their partitions to the running tasks. */
+    void onWatermarks(Map<TopicPartition, Watermarks> watermarks) {
+        for (StreamTask task : runningTasks) {
+            task.onWatermarks(watermarks, consumer::position);
+        }
+    }
+
     /** Resumes fetching for partitions whose full buffers have been processed. */
     void resumeDrained() {
         Set<TopicPartition> paused = consumer.paused();
@@ -269,7 +286,9 @@ final class TaskSlots {
                 offsets,
                 exchange.before(session),
                 engine.counters(),
-                (topic, owner) -> tables.open(slot, topic, owner))));
+                (topic, owner) -> tables.open(slot, topic, owner),
+                engine.watermarkPlan.withPartitions(
+                        topic -> consumer.partitionsFor(topic).size()))));
         tables.resumeUnlogged(slot);
         slot.task().graph().changelogs().forEach((topic, store) -> {
             var changelog = new TopicPartition(topic, slot.id.partition());

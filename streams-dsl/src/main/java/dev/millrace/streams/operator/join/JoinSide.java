@@ -43,11 +43,13 @@ final class JoinSide {
     private final long storedMs;
 
     private final CommittedLong newestMs;
+    private final EventClock clock;
 
-    JoinSide(OperatorSetup setup, JoinStep.WithStream step, boolean isLeft) {
+    JoinSide(OperatorSetup setup, JoinStep.WithStream step, boolean isLeft, EventClock clock) {
         JoinWindows windows = step.windows();
         JoinStep.SideStores stores = isLeft ? step.left() : step.right();
         this.isLeft = isLeft;
+        this.clock = clock;
         this.isOuter = step.type() == JoinType.OUTER || (isLeft && step.type() == JoinType.LEFT);
         this.lookBackMs = isLeft ? windows.beforeMs() : windows.afterMs();
         this.lookAheadMs = isLeft ? windows.afterMs() : windows.beforeMs();
@@ -71,19 +73,25 @@ final class JoinSide {
         return shift(timestampMs, lookAheadMs);
     }
 
-    void observe(long timeMs) {
-        newestMs.set(Math.max(newestMs.get(), timeMs));
+    /** Notes a record that the clock has observed. */
+    void observe(long timestampMs) {
+        newestMs.set(Math.max(newestMs.get(), Math.min(timestampMs, clock.highestMs())));
+    }
+
+    /** Returns the time of the newest record, as far as the clock has followed it. */
+    private long timeMs() {
+        return Math.min(newestMs.get(), clock.timeMs());
     }
 
     /** Returns the time up to which the records have expired, and are no partners. */
     long expiredMs() {
-        return newestMs.get() - retentionMs;
+        return timeMs() - retentionMs;
     }
 
     /** Stores a record. Returns null if it is too old for that. */
     @Nullable
     TimedRow add(byte[] key, Object value, long timestampMs) {
-        return timestampMs < newestMs.get() - storedMs ? null : records.append(key, timestampMs, value);
+        return timestampMs < timeMs() - storedMs ? null : records.append(key, timestampMs, value);
     }
 
     void startWaiting(TimedRow row) {
@@ -104,6 +112,15 @@ final class JoinSide {
         return first != null && isClosed(first.timeMs(), closeTimeMs) ? first : null;
     }
 
+    /** Returns the time of the earliest record that goes downstream without a partner after the close time, or the greatest time. */
+    long earliestHeldMs(long closeTimeMs) {
+        Deadline first = isOuter || unmatched.isRead() ? waiting.first() : null;
+        if (first != null && isClosed(first.timeMs(), closeTimeMs)) {
+            first = waiting.firstFrom(closeTimeMs - lookAheadMs);
+        }
+        return first == null ? Long.MAX_VALUE : first.timeMs();
+    }
+
     /** The highest close time, that of the end of input, closes all windows. */
     boolean isClosed(long timestampMs, long closeTimeMs) {
         return closeTimeMs == Long.MAX_VALUE || timestampMs < closeTimeMs - lookAheadMs;
@@ -121,7 +138,7 @@ final class JoinSide {
     /** Deletes the records that have expired and don't wait. */
     void expire() {
         Deadline first = waiting.first();
-        records.expireBefore(Math.min(newestMs.get() - storedMs, first == null ? Long.MAX_VALUE : first.timeMs()));
+        records.expireBefore(Math.min(timeMs() - storedMs, first == null ? Long.MAX_VALUE : first.timeMs()));
     }
 
     private static byte[] idOf(TimedRow row) {

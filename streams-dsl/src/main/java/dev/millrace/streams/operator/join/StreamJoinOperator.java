@@ -28,9 +28,9 @@ final class StreamJoinOperator extends Operator {
         super(setup);
         this.joiner = step.joiner();
         this.graceMs = step.windows().graceMs();
-        this.left = new JoinSide(setup, step, true);
-        this.right = new JoinSide(setup, step, false);
         this.clock = setup.clock(step.left().records(), graceMs);
+        this.left = new JoinSide(setup, step, true, clock);
+        this.right = new JoinSide(setup, step, false, clock);
         this.outerResults = new OuterResults(setup, step.left().records(), left, right, this::sendHeldBack);
         this.rightInput = new Operator(setup) {
             @Override
@@ -58,7 +58,7 @@ final class StreamJoinOperator extends Operator {
         } else if (key == null) {
             sendAlone(side, null, value, timestampMs);
         } else {
-            side.observe(Math.min(timestampMs, clock.timeMs()));
+            side.observe(timestampMs);
             if (timestampMs >= clock.timeMs()) {
                 outerResults.maybeSend(side, clock.closeTimeMs());
             }
@@ -70,7 +70,7 @@ final class StreamJoinOperator extends Operator {
         JoinSide other = side.isLeft ? right : left;
         byte[] keyBytes = side.records.keyBytes(key);
         TimedRow row = side.add(keyBytes, value, timestampMs);
-        boolean late = side.isClosed(timestampMs, clock.closeTimeMs());
+        boolean late = side.isClosed(timestampMs, clock.recordCloseTimeMs());
         boolean matched = false;
         long fromMs = Math.max(side.windowStartMs(timestampMs), other.expiredMs());
         long toMs = side.windowEndMs(timestampMs);
@@ -80,7 +80,7 @@ final class StreamJoinOperator extends Operator {
                     late = true; // A partner can expire in the last millisecond of an open window.
                 } else {
                     matched = true;
-                    late |= other.isClosed(partner.timeMs(), clock.closeTimeMs());
+                    late |= other.isClosed(partner.timeMs(), clock.recordCloseTimeMs());
                     other.stopWaiting(partner);
                     send(side, key, value, other.records.value(partner), Math.max(timestampMs, partner.timeMs()));
                 }
@@ -106,9 +106,30 @@ final class StreamJoinOperator extends Operator {
     /** Releases the waiting records. The clock stays, so that the records of a later run are not late. */
     @Override
     public void onIdle(Idleness idleness) {
-        long closeTimeMs = idleness.isEndOfInput() ? Long.MAX_VALUE : idleness.eventTimeMs(clock.timeMs()) - graceMs;
-        sendUnmatched(closeTimeMs, idleness.timeIsUp());
-        outerResults.send(closeTimeMs, idleness.timeIsUp());
+        sendClosed(clock.dueTimeMs(idleness), idleness.timeIsUp());
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        clock.advance(watermarkMs);
+        if (hasClosed()) {
+            sendClosed(clock.closeTimeMs(), timeIsUp);
+        }
+        return !hasClosed();
+    }
+
+    private boolean hasClosed() {
+        return left.firstClosed(clock.closeTimeMs()) != null || right.firstClosed(clock.closeTimeMs()) != null;
+    }
+
+    private void sendClosed(long closeTimeMs, BooleanSupplier timeIsUp) {
+        sendUnmatched(closeTimeMs, timeIsUp);
+        outerResults.send(closeTimeMs, timeIsUp);
+    }
+
+    @Override
+    public long earliestHeldMs(long timeMs) {
+        return Math.min(left.earliestHeldMs(timeMs - graceMs), right.earliestHeldMs(timeMs - graceMs));
     }
 
     @Override

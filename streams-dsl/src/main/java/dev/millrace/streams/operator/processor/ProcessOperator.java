@@ -51,7 +51,7 @@ public final class ProcessOperator extends Operator {
 
     @Override
     public void process(Object key, Object value, long timestampMs) {
-        timers.onRecord(timestampMs);
+        timers.onRecord(key, timestampMs);
         setTimestampMs(timestampMs);
         processor.process(new Record<>(key, value, timestampMs, context.origin().headers()));
         timers.fireOnEventTime();
@@ -67,6 +67,16 @@ public final class ProcessOperator extends Operator {
     @Override
     public void onIdle(Idleness idleness) {
         timers.onIdle(idleness);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return timers.onWatermark(watermarkMs, timeIsUp);
+    }
+
+    @Override
+    public long earliestHeldMs(long timeMs) {
+        return timers.earliestHeldMs(timeMs);
     }
 
     @Override
@@ -106,7 +116,7 @@ public final class ProcessOperator extends Operator {
             throw new IllegalStateException("A processor can't forward in init or close: use a punctuator or a timer.");
         }
         Origin current = context.origin();
-        context.setOrigin(new Origin(current.record(), headers));
+        context.setOrigin(current.withHeaders(headers));
         forward(key, value, timestampMs);
         context.setOrigin(current);
     }

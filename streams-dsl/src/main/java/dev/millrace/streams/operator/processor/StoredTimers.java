@@ -22,6 +22,7 @@ final class StoredTimers implements TimerStore<Object> {
     private final LongSupplier timestampMs;
     private @Nullable TimerCallback<Object> callback;
     private @Nullable Deadline firing;
+    private @Nullable Class<?> keyClass;
 
     /** Opens the store. The supplier gives the timestamps of the changelog's records. */
     StoredTimers(OperatorSetup setup, StoreSpec spec, LongSupplier timestampMs) {
@@ -67,9 +68,39 @@ final class StoredTimers implements TimerStore<Object> {
         deadlines.remove(keyBytes(key), timestampMs.getAsLong());
     }
 
-    /** Deletes the earliest timer and runs the callback. */
-    void fireFirst() {
-        Deadline timer = requireNonNull(deadlines.first());
+    /** Returns the timer of a record's key if it is due by the time. The timers may have keys of another class than the records. */
+    @Nullable
+    Deadline dueOf(Object key, long timeMs) {
+        Deadline first = deadlines.first();
+        if (first == null || first.timeMs() > timeMs) {
+            return null;
+        }
+        if (keyClass == null) {
+            keyClass = deadlines.readKey(first.key()).getClass();
+        }
+        if (!keyClass.isInstance(key)) {
+            return null;
+        }
+        byte[] bytes = deadlines.keyBytes(key);
+        DeadlineStore.Entry entry = deadlines.get(bytes);
+        return entry == null ? null : new Deadline(bytes, entry.deadlineMs());
+    }
+
+    /** Returns the time of the first timer after the given time, or the greatest time. */
+    long firstAfter(long timeMs) {
+        Deadline first = deadlines.first();
+        if (first != null && first.timeMs() <= timeMs) {
+            first = timeMs == Long.MAX_VALUE ? null : deadlines.firstFrom(timeMs + 1);
+        }
+        return first == null ? Long.MAX_VALUE : first.timeMs();
+    }
+
+    /** Returns the action that deletes a timer and runs the callback. */
+    Runnable firing(Deadline timer) {
+        return () -> fire(timer);
+    }
+
+    private void fire(Deadline timer) {
         deadlines.remove(timer.key(), timestampMs.getAsLong());
         firing = timer;
         try {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the timers of one processor, and fires those of each kind of time in the order of their times. */
@@ -73,12 +74,34 @@ final class TimerService {
     }
 
     /** Moves the event time, and fires the timers that precede the record. */
-    void onRecord(long timestampMs) {
+    void onRecord(@Nullable Object key, long timestampMs) {
         if (clock != null) {
             clock.observe(timestampMs);
             endLimitMs.set(EventClock.UNKNOWN);
             fireOnEventTime();
+            if (key != null && clock.recordTimeMs() > clock.timeMs()) {
+                fireOwn(key, clock.recordTimeMs());
+            }
         }
+    }
+
+    /** Fires the timers of a record's own key up to its time. Those of other keys wait for the watermark. */
+    private void fireOwn(Object key, long timeMs) {
+        Function<StoredTimers, @Nullable Deadline> own = timers -> timers.dueOf(key, timeMs);
+        fire(onEventTime, own, timeMs, () -> false);
+    }
+
+    boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return clock == null
+                || clock.advanceInSteps(watermarkMs, this::earliestHeldMs, this::fireOnEventTime, timeIsUp);
+    }
+
+    /** Returns the time of the first timer on event time after the given time, or the greatest time. */
+    long earliestHeldMs(long timeMs) {
+        return onEventTime.stream()
+                .mapToLong(timers -> timers.firstAfter(timeMs))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     void fireOnEventTime() {
@@ -100,7 +123,7 @@ final class TimerService {
             return;
         }
         if (!idleness.isEndOfInput()) {
-            fire(onEventTime, Math.min(latestMs(), idleness.eventTimeMs(clock.timeMs())), idleness.timeIsUp());
+            fire(onEventTime, Math.min(latestMs(), idleness.eventTimeMs(clock.highestMs())), idleness.timeIsUp());
             return;
         }
         if (endLimitMs.get() == EventClock.UNKNOWN) {
@@ -123,25 +146,29 @@ final class TimerService {
     }
 
     private void fire(List<StoredTimers> stores, long timeMs, BooleanSupplier timeIsUp) {
-        for (StoredTimers due = earliest(stores, timeMs); due != null; due = earliest(stores, timeMs)) {
-            runner.accept(due::fireFirst);
-            if (timeIsUp.getAsBoolean()) {
-                return;
-            }
-        }
+        fire(stores, timers -> timers.deadlines.first(), timeMs, timeIsUp);
     }
 
-    /** Returns the store with the earliest timer up to the time, or null. */
-    private static @Nullable StoredTimers earliest(List<StoredTimers> stores, long timeMs) {
-        StoredTimers earliest = null;
-        long limitMs = timeMs;
-        for (StoredTimers timers : stores) {
-            Deadline first = timers.deadlines.first();
-            if (first != null && first.timeMs() <= limitMs) {
-                earliest = timers;
-                limitMs = first.timeMs() - 1;
+    /** Fires timers up to the time, earliest first. The function returns the next one of a store. */
+    private void fire(
+            List<StoredTimers> stores,
+            Function<StoredTimers, @Nullable Deadline> next,
+            long timeMs,
+            BooleanSupplier timeIsUp) {
+        do {
+            StoredTimers store = null;
+            Deadline due = null;
+            for (StoredTimers timers : stores) {
+                Deadline timer = next.apply(timers);
+                if (timer != null && timer.timeMs() <= (due == null ? timeMs : due.timeMs() - 1)) {
+                    store = timers;
+                    due = timer;
+                }
             }
-        }
-        return earliest;
+            if (store == null || due == null) {
+                return;
+            }
+            runner.accept(store.firing(due));
+        } while (!timeIsUp.getAsBoolean());
     }
 }

@@ -38,6 +38,12 @@ final class DeduplicateOperator extends Operator {
     }
 
     @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        clock.advance(watermarkMs);
+        return true;
+    }
+
+    @Override
     public boolean flush(BooleanSupplier timeIsUp) {
         forwarded.flush();
         return true;
@@ -61,7 +67,7 @@ final class DeduplicateOperator extends Operator {
                 || hasOriginal(key, slot + 1, timestampMs)) {
             return false;
         }
-        long arrivalMs = Math.max(timestampMs, clock.timeMs());
+        long arrivalMs = Math.max(timestampMs, clock.recordTimeMs());
         long deadlineMs = arrivalMs + Math.min(2 * withinMs, Long.MAX_VALUE - arrivalMs);
         forwarded.put(
                 slotKey(key, slot),

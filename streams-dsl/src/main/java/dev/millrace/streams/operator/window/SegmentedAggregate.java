@@ -88,6 +88,10 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
         return clock.isClosed(rows.closingMs(rowTimeMs));
     }
 
+    final boolean isLate(long rowTimeMs) {
+        return clock.isLate(rows.closingMs(rowTimeMs));
+    }
+
     /** Returns the change that gives a row a new value. Null deletes the row. */
     final RowChanges.Change change(
             RowChanges.Id id, @Nullable TimedRow before, @Nullable Object value, long timestampMs) {
@@ -127,6 +131,16 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
     @Override
     public final void onIdle(Idleness idleness) {
         clock.onIdle(idleness);
+    }
+
+    @Override
+    public final boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return clock.onWatermark(watermarkMs, timeIsUp);
+    }
+
+    @Override
+    public final long earliestHeldMs(long timeMs) {
+        return clock.earliestHeldMs(timeMs);
     }
 
     @Override

@@ -24,10 +24,20 @@ final class SessionAggregateOperator extends SegmentedAggregate {
     private final Merge merge;
     private final List<TimedRow> touched = new ArrayList<>();
 
+    /** The length of the longest session since the start, and the latest end of a session before it. They bound the search for a record. */
+    private long longestMs;
+
+    private long restoredUntilMs;
+
     SessionAggregateOperator(OperatorSetup setup, WindowStep.Aggregate step, SessionWindows windows) {
         super(setup, step, SegmentLayout.SESSIONS, 0, 0);
         this.gapMs = windows.gapMs();
         this.merge = Merge.of(step.folding(), step.merger());
+    }
+
+    @Override
+    public void start() {
+        restoredUntilMs = rows.lastClosingBy(Long.MAX_VALUE);
     }
 
     @Override
@@ -40,7 +50,7 @@ final class SessionAggregateOperator extends SegmentedAggregate {
             startMs = Math.min(startMs, session.qualifier());
             endMs = Math.max(endMs, session.timeMs());
         }
-        if (isClosed(endMs)) {
+        if (isLate(endMs)) {
             return false;
         }
         Object merged = null;
@@ -56,6 +66,7 @@ final class SessionAggregateOperator extends SegmentedAggregate {
             apply(new RowChanges.Change(RowChanges.Id.of(session), session, null, session.timeMs()));
         }
         apply(result);
+        longestMs = Math.max(longestMs, endMs - startMs);
         return true;
     }
 
@@ -64,7 +75,8 @@ final class SessionAggregateOperator extends SegmentedAggregate {
         touched.clear();
         long firstEndMs = Math.max(timestampMs - gapMs, rows.lastRowTimeBy(clock.closeTimeMs()));
         long lastStartMs = Millis.sum(timestampMs, gapMs);
-        try (TimedCursor sessions = store.ofKey(key, firstEndMs, Long.MAX_VALUE, true)) {
+        long lastEndMs = Math.max(Millis.sum(lastStartMs, longestMs), restoredUntilMs);
+        try (TimedCursor sessions = store.ofKey(key, firstEndMs, lastEndMs, true)) {
             for (TimedRow row = sessions.next(); row != null && row.qualifier() <= lastStartMs; row = sessions.next()) {
                 if (!isClosed(row.timeMs())) {
                     touched.add(row);

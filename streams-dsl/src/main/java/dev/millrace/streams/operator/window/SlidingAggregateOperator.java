@@ -42,7 +42,7 @@ final class SlidingAggregateOperator extends SegmentedAggregate {
 
     @Override
     boolean add(Object key, Object value, long timestampMs) {
-        if (rows.closingMs(timestampMs) <= clock.closeTimeMs()) {
+        if (rows.closingMs(timestampMs) <= Math.max(clock.closeTimeMs(), clock.recordCloseTimeMs())) {
             return false;
         }
         var arrival = new Arrival(key, value, timestampMs);
@@ -158,9 +158,9 @@ final class SlidingAggregateOperator extends SegmentedAggregate {
         }
 
         private void write(long startMs, @Nullable TimedRow before, @Nullable TimedRow source, long newestMs) {
-            if (isClosed(startMs)) {
-                inTime = false;
-            } else {
+            // New windows are copies of their neighbours, so even a late record goes into all that are open.
+            inTime &= !isLate(startMs);
+            if (!isClosed(startMs)) {
                 var id = new RowChanges.Id(keyBytes, startMs, 0);
                 apply(change(id, before, fold.apply(key, value, valueOf(source)), newestMs));
             }

@@ -1,14 +1,12 @@
 package dev.millrace.streams.operator.window;
 
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.Millis;
-import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.state.SegmentLayout;
 import dev.millrace.streams.state.SegmentedStore;
@@ -49,23 +47,15 @@ final class SuppressUntilClosedOperator extends TableOperator {
                 step.store(), opened -> SegmentedStore.openIndexed(opened, SegmentLayout.WINDOWS, retentionMs));
         this.use = new BufferUse(name, step.buffer());
         this.rows = new TimedWindowRows(buffer, 0, this::send);
-        this.clock = upstream.isEmpty() ? setup.clock(step.store(), step.graceMs()) : clockWithoutLimit(setup, step);
+        EventClock own = setup.clock(step.store(), step.graceMs());
+        // The aggregates limit the jumps of their clocks. A second limit would only delay the results.
+        this.clock = upstream.isEmpty() ? own : own.withoutJumpLimit();
         this.finals = new FinalResults(setup, step.store(), rows, rows::sendFinal, Long.MIN_VALUE);
         this.closingDelayMs = step.closingDelayMs();
         this.waitsForFlush = (step.followsCache() && setup.dirtyKeysMax() > 0)
                 || upstream.stream().anyMatch(WindowClock::sendsFinalOnly);
         upstream.forEach(WindowClock::closeAtEndOfInput);
         parent.sendOldValues(true);
-    }
-
-    /** The aggregates limit the jumps of their clocks. A second limit would only delay the results. */
-    private static EventClock clockWithoutLimit(OperatorSetup setup, WindowStep.SuppressUntilClosed step) {
-        return new EventClock(
-                step.graceMs(),
-                TimePolicy.NEVER,
-                setup.committedLong(step.store(), 't', EventClock.UNKNOWN),
-                new CommittedLong(EventClock.UNKNOWN),
-                new CommittedLong(Long.MIN_VALUE));
     }
 
     @Override
@@ -124,11 +114,22 @@ final class SuppressUntilClosedOperator extends TableOperator {
     }
 
     @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return clock.advanceInSteps(watermarkMs, rows::firstClosingAfter, this::sendClosed, timeIsUp);
+    }
+
+    @Override
+    public long earliestHeldMs(long timeMs) {
+        long closingMs = rows.firstClosingAfter(Math.max(finals.sentUntilMs(), timeMs - step.graceMs()));
+        return closingMs == Long.MAX_VALUE ? closingMs : step.earliestResultMs(closingMs);
+    }
+
+    @Override
     public void onIdle(Idleness idleness) {
         long plausibleMs;
         long dueMs;
         if (upstream.isEmpty()) {
-            plausibleMs = step.lastClosingMs(Math.max(clock.timeMs(), context.wallClockMs()));
+            plausibleMs = step.lastClosingMs(Math.max(clock.highestMs(), context.wallClockMs()));
             finals.sendUntil(clock.closeTimeMs());
             dueMs = rows.lastClosingBy(Math.min(plausibleMs, clock.dueTimeMs(idleness)));
         } else {

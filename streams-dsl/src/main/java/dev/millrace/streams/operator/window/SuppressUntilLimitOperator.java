@@ -32,6 +32,7 @@ final class SuppressUntilLimitOperator extends TableOperator {
     private final SegmentedStore buffer;
     private final BufferUse use;
     private final EventClock clock;
+    private final long limitMs;
 
     /** No held row has an earlier time. */
     private long earliestMs;
@@ -58,7 +59,8 @@ final class SuppressUntilLimitOperator extends TableOperator {
         this.buffer = setup.openStore(
                 step.store(), opened -> SegmentedStore.openIndexed(opened, SegmentLayout.WINDOWS, Long.MAX_VALUE));
         this.use = new BufferUse(name, step.buffer());
-        this.clock = setup.clock(step.store(), step.limitMs());
+        this.limitMs = step.limitMs();
+        this.clock = setup.clock(step.store(), limitMs);
         parent.sendOldValues(true);
     }
 
@@ -81,6 +83,21 @@ final class SuppressUntilLimitOperator extends TableOperator {
         earliestMs = Math.min(earliestMs, sinceMs);
         sendUntil(clock.closeTimeMs(), () -> false);
         use.check();
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        clock.advance(watermarkMs);
+        sendUntil(clock.closeTimeMs(), timeIsUp);
+        return earliestMs > clock.closeTimeMs();
+    }
+
+    @Override
+    public long earliestHeldMs(long timeMs) {
+        try (TimedCursor rows = buffer.byTime(Math.max(earliestMs, timeMs - limitMs), Long.MAX_VALUE, true)) {
+            TimedRow first = rows.next();
+            return first == null ? Long.MAX_VALUE : first.timeMs();
+        }
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.StoredWindows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
                 startMs <= lastStartMs;
                 startMs = windows.nextStart(startMs)) {
             long endMs = windows.endOf(startMs);
-            if (clock.isClosed(endMs)) {
+            if (clock.isLate(endMs)) {
                 closed++;
             } else {
                 fold(fold, store.findOrAdd(key, Math.max(0, startMs)), key, value, timestampMs);
@@ -79,6 +80,16 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
     @Override
     public void onIdle(Idleness idleness) {
         clock.onIdle(idleness);
+    }
+
+    @Override
+    public boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return clock.onWatermark(watermarkMs, timeIsUp);
+    }
+
+    @Override
+    public long earliestHeldMs(long timeMs) {
+        return clock.earliestHeldMs(timeMs);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.plan.Windowing;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,13 +56,30 @@ final class WindowClock {
         }
     }
 
+    boolean onWatermark(long watermarkMs, BooleanSupplier timeIsUp) {
+        return clock.advanceInSteps(
+                watermarkMs,
+                finalOnly ? rows::firstClosingAfter : timeMs -> Long.MAX_VALUE,
+                this::sendClosed,
+                timeIsUp);
+    }
+
+    long earliestHeldMs(long timeMs) {
+        long closingMs = finalOnly
+                ? rows.firstClosingAfter(Math.max(closeTimeMs(), timeMs - windowing.graceMs()))
+                : Long.MAX_VALUE;
+        return closingMs == Long.MAX_VALUE
+                ? closingMs
+                : windowing.earliestResultMs(closingMs - windowing.closingDelayMs());
+    }
+
     void onIdle(Idleness idleness) {
         if (!idleness.isEndOfInput()) {
             closeInSteps(idleness, rows.lastClosingBy(clock.dueTimeMs(idleness)));
         } else if (finals != null) {
             finals.sendUntil(clock.closeTimeMs());
             finals.sendAll(
-                    windowing.closingMs(windowing.lastEndMs(Math.max(clock.timeMs(), context.wallClockMs()))),
+                    windowing.closingMs(windowing.lastEndMs(Math.max(clock.highestMs(), context.wallClockMs()))),
                     idleness.timeIsUp());
         }
     }
@@ -96,6 +114,16 @@ final class WindowClock {
 
     boolean isClosed(long closingMs) {
         return closingMs <= clock.closeTimeMs() || (finals != null && finals.isSent(closingMs));
+    }
+
+    /** Returns whether the current record is late for a window. That may still be open for the records of slower partitions. */
+    boolean isLate(long closingMs) {
+        return closingMs <= recordCloseTimeMs() || (finals != null && finals.isSent(closingMs));
+    }
+
+    /** See {@link EventClock#recordCloseTimeMs}. */
+    long recordCloseTimeMs() {
+        return clock.recordCloseTimeMs();
     }
 
     /** Returns whether a window's row is part of the table: at once, or from its final result on. */

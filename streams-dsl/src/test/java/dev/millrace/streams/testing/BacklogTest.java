@@ -1,0 +1,321 @@
+package dev.millrace.streams.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.EmitStrategy;
+import dev.millrace.streams.kstream.Grouped;
+import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.KGroupedStream;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.kstream.SessionWindows;
+import dev.millrace.streams.kstream.SlidingWindows;
+import dev.millrace.streams.kstream.Suppressed;
+import dev.millrace.streams.kstream.TimeWindowedKStream;
+import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.kstream.Windowed;
+import dev.millrace.streams.process.WatermarkTracker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Input partitions that are read at different speeds give the results of one partition in time order. {@code -Dseeds=N} runs N times as many seeds.
+ */
+@Tag("long")
+class BacklogTest {
+
+    private static final int SEEDS = 6 * Integer.getInteger("seeds", 1);
+    private static final int PARTITIONS = 4;
+    private static final int RECORDS = 120;
+    private static final int KEYS = 5;
+    private static final Duration SPAN = Duration.ofMillis(20);
+    private static final EmitStrategy FINAL = EmitStrategy.onWindowClose();
+    private static final Consumed<String, String> TEXT = Consumed.with(Serdes.String(), Serdes.String());
+    private static final Suppressed<Windowed<?>> UNTIL_CLOSED =
+            Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded());
+
+    /** Records with this value come last, and move all clocks far ahead. */
+    private static final String LAST = "last";
+
+    /** @param updates whether only the last result of each key counts */
+    private record Case(String name, boolean updates, Function<StreamsBuilder, KStream<String, String>> operators) {
+        Topology build() {
+            var builder = new StreamsBuilder();
+            operators.apply(builder).to("out", Produced.with(Serdes.String(), Serdes.String()));
+            return builder.build();
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private record Event(String topic, int partition, String key, String value, long timestampMs) {}
+
+    static Stream<Case> cases() {
+        var tumbling = TimeWindows.ofSizeAndGrace(SPAN, Duration.ZERO);
+        var longer = TimeWindows.ofSizeAndGrace(SPAN.multipliedBy(3), Duration.ZERO);
+        var sessions = SessionWindows.ofInactivityGapAndGrace(SPAN, Duration.ZERO);
+        var sliding = SlidingWindows.ofTimeDifferenceAndGrace(SPAN, Duration.ZERO);
+        return Stream.of(
+                new Case(
+                        "final results",
+                        false,
+                        builder -> rows(finals(grouped(builder).windowedBy(tumbling)))),
+                new Case(
+                        "updates",
+                        true,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(longer.advanceBy(SPAN))
+                                .reduce(BacklogTest::union))),
+                new Case(
+                        "sessions",
+                        false,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(sessions)
+                                .emitStrategy(FINAL)
+                                .reduce(BacklogTest::union))),
+                new Case(
+                        "sliding windows",
+                        false,
+                        builder -> rows(finals(grouped(builder).windowedBy(sliding)))),
+                new Case(
+                        "suppress",
+                        false,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(tumbling)
+                                .reduce(BacklogTest::union)
+                                .suppress(UNTIL_CLOSED))),
+                new Case(
+                        "suppress until a limit",
+                        true,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(tumbling)
+                                .reduce(BacklogTest::union)
+                                .suppress(Suppressed.untilTimeLimit(SPAN, Suppressed.BufferConfig.unbounded())))),
+                new Case(
+                        "two repartition topics",
+                        false,
+                        builder -> rows(finals(input(builder, "in")
+                                .selectKey((key, id) -> id + " " + key)
+                                .repartition()
+                                .groupBy((key, id) -> key.substring(key.indexOf(' ') + 1))
+                                .windowedBy(tumbling)))),
+                new Case(
+                        "windows of final results",
+                        false,
+                        builder -> rows(finals(regrouped(finals(grouped(builder).windowedBy(tumbling)))
+                                .windowedBy(longer)))),
+                new Case(
+                        "windows of suppressed sessions",
+                        false,
+                        builder -> rows(finals(regrouped(grouped(builder)
+                                        .windowedBy(sessions)
+                                        .reduce(BacklogTest::union)
+                                        .suppress(UNTIL_CLOSED))
+                                .windowedBy(TimeWindows.ofSizeAndGrace(SPAN.multipliedBy(3), SPAN))))),
+                new Case("joined final results", false, builder -> {
+                    TimeWindowedKStream<String, String> windows =
+                            grouped(builder).windowedBy(tumbling);
+                    return rows(finals(windows).join(finals(windows), BacklogTest::union));
+                }),
+                new Case(
+                        "joined windows of two topics",
+                        true,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(longer)
+                                .reduce(BacklogTest::union)
+                                .outerJoin(
+                                        input(builder, "other")
+                                                .groupBy((key, id) -> key)
+                                                .windowedBy(longer)
+                                                .reduce(BacklogTest::union),
+                                        (left, right) -> left + "+" + right))),
+                new Case("outer join", false, BacklogTest::joined),
+                new Case(
+                        "windows of an outer join",
+                        false,
+                        builder -> rows(finals(joined(builder)
+                                .groupBy((key, ids) -> "all")
+                                .windowedBy(
+                                        TimeWindows.ofSizeAndGrace(SPAN.multipliedBy(3), SPAN.multipliedBy(100)))))),
+                new Case("deduplicate", false, builder -> input(builder, "in")
+                        .mapValues(id -> id.equals(LAST) ? id : "triple " + Integer.parseInt(id) / 3)
+                        .selectKey((key, triple) -> triple)
+                        .deduplicate(SPAN)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void no_record_is_lost_and_all_windows_close(Case tested) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            List<Event> events = events(random);
+            boolean exactlyOnce = random.nextBoolean();
+            var application = new SkewedApplication(tested.build(), PARTITIONS, exactlyOnce, random.nextInt(3) * 4);
+            run(application, events, random);
+
+            List<String> results = results(tested, application.read("out"));
+            assertThat(exactlyOnce ? results : results.stream().distinct().toList())
+                    .as("seed %d", seed)
+                    .isNotEmpty()
+                    .isEqualTo(results(tested, inOrder(tested, events)));
+            assertThat(application.counters.droppedLate.sum())
+                    .as("seed %d", seed)
+                    .isZero();
+            assertThat(application.isSettled()).as("seed %d", seed).isTrue();
+        }
+    }
+
+    /** Returns events in time order. One partition is empty, one has only records that are filtered out, and one may end early. */
+    private static List<Event> events(Random random) {
+        var events = new ArrayList<Event>();
+        int batch = 1 + random.nextInt(2) * random.nextInt(30);
+        int sharedUntil = random.nextInt(2 * RECORDS);
+        int partition = 0;
+        long timeMs = 1_000;
+        for (int id = 0; id < RECORDS; id++) {
+            timeMs += 1 + random.nextInt(8);
+            partition = id % batch == 0 ? random.nextInt(id < sharedUntil ? 2 : 1) : partition;
+            String topic = random.nextInt(3) == 0 ? "other" : "in";
+            events.add(new Event(topic, partition, "k" + random.nextInt(KEYS), "" + id, timeMs));
+            events.add(new Event(topic, 2, "k", "", timeMs));
+        }
+        for (int round = 1; round <= 4; round++) {
+            for (int key = 0; key < KEYS; key++) {
+                events.add(new Event("in", 0, "k" + key, LAST, round * 100_000L));
+            }
+        }
+        return events;
+    }
+
+    /** Runs the tasks at random speeds. The input is there from the start, or a producer writes it meanwhile and lags in some partitions. */
+    private static void run(SkewedApplication application, List<Event> events, Random random) {
+        long loadMs = random.nextInt(2) * 15_000L;
+        int[] lagsMs = random.ints(PARTITIONS, 0, loadMs == 0 ? 1 : (int) WatermarkTracker.QUIET_MS - 500)
+                .toArray();
+        var unwritten = new TreeMap<Long, List<Event>>();
+        for (int index = 0; index < events.size(); index++) {
+            Event event = events.get(index);
+            unwritten
+                    .computeIfAbsent(
+                            loadMs * index / events.size() + lagsMs[event.partition()], first -> new ArrayList<>())
+                    .add(event);
+        }
+        int[] speeds = random.ints(application.tasks.size(), 0, 4).toArray();
+        Runnable work = () -> {
+            int index = random.nextInt(speeds.length);
+            SkewedApplication.Task task = application.tasks.get(index);
+            task.process(random.nextInt(1 + speeds[index] * speeds[index]));
+            switch (random.nextInt(20)) {
+                case 0 -> task.crash();
+                case 1 -> task.checkpoint();
+                case 2, 3, 4, 5, 6, 7, 8 -> task.commit(random::nextBoolean);
+                default -> {}
+            }
+        };
+        for (; application.nowMs < 20_000; application.nowMs += 25) {
+            Map<Long, List<Event>> due = unwritten.headMap(application.nowMs, true);
+            due.values().stream()
+                    .flatMap(List::stream)
+                    .forEach(event -> application.produce(
+                            event.topic(), event.partition(), event.key(), event.value(), event.timestampMs()));
+            due.clear();
+            if (random.nextInt(400) == 0) {
+                application.restart();
+            } else if (random.nextInt(10) == 0) {
+                application.check(work);
+            }
+            work.run();
+        }
+        application.settleAfter(WatermarkTracker.QUIET_MS);
+    }
+
+    private static List<String> inOrder(Case tested, List<Event> events) {
+        try (var driver = new TopologyDriver(tested.build())) {
+            Serde<String> text = Serdes.String();
+            for (Event event : events) {
+                driver.pipe(
+                        event.topic(),
+                        Utils.utf8(event.key()),
+                        Utils.utf8(event.value()),
+                        new RecordHeaders(),
+                        event.timestampMs());
+            }
+            assertThat(driver.counters().droppedLate.sum()).isZero();
+            return driver
+                    .createOutputTopic("out", text.deserializer(), text.deserializer())
+                    .readKeyValuesToList()
+                    .stream()
+                    .map(result -> result.key + "=" + result.value)
+                    .toList();
+        }
+    }
+
+    private static List<String> results(Case tested, List<String> output) {
+        var latest = new HashMap<String, String>();
+        output.forEach(result -> latest.put(result.substring(0, result.indexOf('=')), result));
+        return (tested.updates() ? latest.values() : output)
+                .stream().filter(result -> !result.contains(LAST)).sorted().toList();
+    }
+
+    private static KStream<String, String> input(StreamsBuilder builder, String topic) {
+        return builder.stream(topic, TEXT).filter((key, id) -> !id.isEmpty());
+    }
+
+    private static KGroupedStream<String, String> grouped(StreamsBuilder builder) {
+        return input(builder, "in").groupBy((key, id) -> key);
+    }
+
+    private static KGroupedStream<String, String> regrouped(KTable<Windowed<String>, String> table) {
+        return table.toStream().groupBy((window, ids) -> "all", Grouped.with(Serdes.String(), Serdes.String()));
+    }
+
+    private static KStream<String, String> joined(StreamsBuilder builder) {
+        return input(builder, "in")
+                .repartition()
+                .outerJoin(
+                        input(builder, "other").repartition(),
+                        (left, right) -> left + "+" + right,
+                        JoinWindows.ofTimeDifferenceAndGrace(SPAN, Duration.ZERO));
+    }
+
+    private static KTable<Windowed<String>, String> finals(TimeWindowedKStream<String, String> windows) {
+        return windows.emitStrategy(FINAL).reduce(BacklogTest::union);
+    }
+
+    private static KStream<String, String> rows(KTable<Windowed<String>, String> table) {
+        return table.toStream((row, ids) ->
+                row.key() + "@" + row.window().start() + "-" + row.window().end());
+    }
+
+    /** The result depends neither on the order of the records nor on their repetition. */
+    private static String union(String some, String others) {
+        return Stream.of(some, others)
+                .flatMap(ids -> Arrays.stream(ids.split(",")))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+}
