@@ -24,6 +24,11 @@ record ConnectSchema(Map<?, ?> json) {
         return type.equals(json.get("type"));
     }
 
+    /** Returns whether a value in JSON stands for itself. */
+    boolean isPlain() {
+        return json.get("name") == null && !is("bytes");
+    }
+
     /** Returns the schema of an array's "items", or of a map's "keys" or "values". */
     ConnectSchema part(String name) {
         return of(json.get(name));

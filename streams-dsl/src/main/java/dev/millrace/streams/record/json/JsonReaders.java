@@ -61,7 +61,26 @@ final class JsonReaders {
                     ? entries.read(json)
                     : converted.read(json);
         }
+        return schema.isPlain() ? direct(type.boxed(), converted) : converted;
+    }
+
+    /** Reads text and whole numbers without a conversion where the JSON has the wanted type. */
+    private static JsonReader direct(Class<?> type, JsonReader converted) {
+        if (type == String.class) {
+            return json -> json.hasToken(JsonToken.VALUE_STRING) ? json.getText() : converted.read(json);
+        } else if (type == Integer.class) {
+            return json -> isInt(json) ? (Object) json.getIntValue() : converted.read(json);
+        } else if (type == Long.class) {
+            return json -> json.hasToken(JsonToken.VALUE_NUMBER_INT)
+                            && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER
+                    ? (Object) json.getLongValue()
+                    : converted.read(json);
+        }
         return converted;
+    }
+
+    private static boolean isInt(JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_NUMBER_INT) && json.getNumberType() == JsonParser.NumberType.INT;
     }
 
     private JsonReader converted(ConnectSchema schema, DeclaredType type) {

@@ -9,6 +9,7 @@ import dev.millrace.streams.record.BinaryInput;
 import dev.millrace.streams.record.UnfitValueException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -32,13 +33,6 @@ final class JsonText {
 
     private JsonText() {}
 
-    /** Writes one value. */
-    @FunctionalInterface
-    interface Content {
-
-        void writeTo(JsonGenerator json) throws IOException;
-    }
-
     /** Reads the one value between two offsets. */
     static @Nullable Object read(byte[] bytes, int start, int end, JsonReader reader) {
         try (JsonParser json = FACTORY.createParser(bytes, start, end - start)) {
@@ -60,19 +54,24 @@ final class JsonText {
         }
     }
 
-    static byte[] write(Content content) {
-        var bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
-            content.writeTo(json);
-        } catch (IOException e) {
-            throw new UnfitValueException("the value can't be written as JSON: " + e.getMessage(), e);
-        }
-        return bytes.toByteArray();
+    /** Returns a generator that writes nothing between two values. */
+    static JsonGenerator generator(OutputStream out) throws IOException {
+        return FACTORY.createGenerator(out).setRootValueSeparator(null);
+    }
+
+    static UnfitValueException cannotWrite(IOException cause) {
+        return new UnfitValueException("the value can't be written as JSON: " + cause.getMessage(), cause);
     }
 
     /** Returns the text of maps, lists and the values in them. */
     static String textOf(Object document) {
-        return new String(write(json -> write(document, json)), StandardCharsets.UTF_8);
+        var bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = generator(bytes)) {
+            write(document, json);
+        } catch (IOException e) {
+            throw cannotWrite(e);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     private static void write(@Nullable Object value, JsonGenerator json) throws IOException {
