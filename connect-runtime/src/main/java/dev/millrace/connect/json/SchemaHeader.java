@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaHeader {
 
     /** The converter's setting that has it write the header. */
-    static final String SETTING = "schema.header";
+    public static final String SETTING = "schema.header";
 
     private static final int CHECKSUM_CHARS = 8;
 

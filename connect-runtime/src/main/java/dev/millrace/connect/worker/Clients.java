@@ -4,6 +4,7 @@ import static dev.millrace.connect.worker.definition.ConnectorDefinition.ADMIN_O
 import static dev.millrace.connect.worker.definition.ConnectorDefinition.CONSUMER_OVERRIDE;
 import static dev.millrace.connect.worker.definition.ConnectorDefinition.PRODUCER_OVERRIDE;
 
+import dev.millrace.connect.json.SchemaHeader;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.ClientFactory;
@@ -231,13 +232,15 @@ public final class Clients {
     }
 
     /**
-     * Compresses the records of a source that names Millrace's Avro converter. Other sources, and configs with Confluent's
-     * class name, may have readers without the codec.
+     * Compresses the records of a source that names Millrace's Avro converter or its schema header. Other sources, and configs with
+     * Confluent's class name, may have readers without the codec.
      */
     private Map<String, Object> compression(Owner owner) {
         String converter =
                 Objects.requireNonNullElse(owner.config().get(WorkerConfig.VALUE_CONVERTER), config.valueConverter());
-        return converter.trim().equals(DefaultRegistry.AVRO_CONVERTER)
+        boolean repeatsSchema =
+                Boolean.parseBoolean(owner.config().get(WorkerConfig.VALUE_CONVERTER + "." + SchemaHeader.SETTING));
+        return repeatsSchema || converter.trim().equals(DefaultRegistry.AVRO_CONVERTER)
                 ? Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4")
                 : Map.of();
     }

@@ -122,6 +122,13 @@ class ClientsTest {
         }
 
         @Test
+        void is_on_for_json_with_a_schema_header() {
+            connector.put("value.converter.schema.header", "true");
+
+            assertCodec("lz4");
+        }
+
+        @Test
         void follows_the_workers_converter_unless_the_connector_names_another() {
             worker.put("value.converter", DefaultRegistry.AVRO_CONVERTER);
             assertCodec("lz4");

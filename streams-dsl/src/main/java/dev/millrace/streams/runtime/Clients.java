@@ -58,6 +58,7 @@ public final class Clients {
     private final ClientSupplier supplier;
     private final String processId;
     private final long commitWaitMsMax;
+    private final String compression;
 
     Clients(Settings settings, FrontEnd frontEnd, String processId) {
         this.settings = settings;
@@ -67,6 +68,7 @@ public final class Clients {
         this.supplier = frontEnd.clients();
         this.processId = processId;
         this.commitWaitMsMax = frontEnd.commitWaitMsMax();
+        this.compression = frontEnd.compression();
     }
 
     /**
@@ -184,6 +186,7 @@ public final class Clients {
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
         config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
+        config.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, compression);
         config.putIfAbsent(CommonClientConfigs.SEND_BUFFER_CONFIG, BUFFER_OF_SYSTEM);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(thread + "-producer"));
         config.putAll(SERIALIZERS);

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
+import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.record.topic.TypedSerde;
 import dev.millrace.streams.state.GlobalStore;
 import java.time.InstantSource;
 import java.util.List;
@@ -52,6 +54,16 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
     @Override
     public List<LocalRoute> localRoutes() {
         return LocalRoute.of(topics, settings.exactlyOnce());
+    }
+
+    /** A job that reads classes writes JSON with its schema in each record, or Avro. Other jobs may have readers without the codec. */
+    @Override
+    public String compression() {
+        boolean readsClasses = topics.plan().subTopologies().stream()
+                .flatMap(sub -> sub.nodes().stream())
+                .anyMatch(
+                        node -> node.step() instanceof Step.Source source && source.valueSerde() instanceof TypedSerde);
+        return readsClasses ? "lz4" : FrontEnd.super.compression();
     }
 
     @Override

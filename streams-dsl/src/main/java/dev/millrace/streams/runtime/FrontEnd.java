@@ -51,6 +51,11 @@ public interface FrontEnd extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the default of {@code compression.type}. */
+    default String compression() {
+        return "none";
+    }
+
     /** Returns whether a store keeps files in {@code state.dir}. */
     boolean hasPersistentStores();
 

@@ -1,14 +1,36 @@
 package dev.millrace.streams.runtime;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.plan.InternalTopics;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientsTest {
+
+    private static String compressionOf(StreamsBuilder builder) {
+        Settings settings = Settings.parse(Map.of("application.id", "app", "bootstrap.servers", "127.0.0.1:1"));
+        return new DslFrontEnd(
+                        settings, new InternalTopics("app", builder.build().plan()))
+                .compression();
+    }
+
+    @Test
+    void only_a_job_that_reads_classes_compresses_by_default() {
+        var withSerdes = new StreamsBuilder();
+        withSerdes.stream("in").to("out");
+        var withClasses = new StreamsBuilder();
+        withClasses.stream("in", String.class).to("out");
+
+        assertThat(compressionOf(withSerdes)).isEqualTo("none");
+        assertThat(compressionOf(withClasses)).isEqualTo("lz4");
+    }
 
     @ParameterizedTest
     @ValueSource(
