@@ -36,7 +36,7 @@ final class Comparison {
             "default.value.serde",
             Serdes.IntegerSerde.class);
 
-    private record Item(String topic, String key, Integer value, long timestampMs) {
+    record Item(String topic, String key, Integer value, long timestampMs) {
 
         @Override
         public String toString() {
@@ -48,6 +48,18 @@ final class Comparison {
 
     /** Asserts equal output, and returns the number of its records. */
     static int run(Operation root, int depth, boolean cached, long seed) {
+        return run(root, depth, cached, seed, (ours, theirs, run) -> assertThat(ours.toString())
+                .as(run)
+                .isEqualTo(theirs.toString()));
+    }
+
+    /** Compares the output of one run with that of Kafka Streams. */
+    @FunctionalInterface
+    interface Check {
+        void verify(List<Item> ours, List<Item> theirs, String run);
+    }
+
+    static int run(Operation root, int depth, boolean cached, long seed, Check check) {
         var settings = new HashMap<>(SETTINGS);
         settings.put("statestore.cache.max.bytes", cached ? 1 << 20 : 0);
         var ours = new StreamsBuilder();
@@ -57,10 +69,10 @@ final class Comparison {
         List<Item> input = input(twin.topics, twin.random);
         List<Item> expected = runKafka(theirs.build(), settings, input);
         for (boolean crashes : List.of(false, true)) {
-            assertThat(runOurs(ours.build(), settings, input, crashes, topology.random)
-                            .toString())
-                    .as("seed %d, depth %d, crashes %s: %s over %s", seed, depth, crashes, topology, input)
-                    .isEqualTo(expected.toString());
+            check.verify(
+                    runOurs(ours.build(), settings, input, crashes, topology.random),
+                    expected,
+                    "seed %d, depth %d, crashes %s: %s over %s".formatted(seed, depth, crashes, topology, input));
         }
         return expected.size();
     }

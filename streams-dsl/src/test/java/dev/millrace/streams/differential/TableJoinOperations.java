@@ -14,7 +14,7 @@ import java.util.List;
  * <p>If both sides of a join derive from one table, Kafka Streams sends wrong old values, and an inner join misses deletions. So such joins are left
  * or outer joins here, and end in a stream. {@code TableCompositionsTest} covers the others.
  *
- * <p>The left table of a foreign-key join has no repartition topic before it, since the order of that topic's records and the responses is not defined.
+ * <p>The left table of a foreign-key join has no repartition topic before it. {@link RepartitionedForeignKeyTest} compares those joins.
  */
 final class TableJoinOperations {
 

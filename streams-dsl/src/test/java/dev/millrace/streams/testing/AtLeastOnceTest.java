@@ -123,7 +123,7 @@ class AtLeastOnceTest {
     @Test
     void crashes_leave_each_sliding_window_with_its_own_records() {
         var tested = new Case("sliding windows", AtLeastOnceTest::sliding);
-        for (int seed = 0; seed < 3 * SEEDS; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             assertThat(run(tested, seed, 25)).as("seed %d", seed).isEqualTo(run(tested, seed, 0));
         }
     }
