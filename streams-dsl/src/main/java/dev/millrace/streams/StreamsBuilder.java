@@ -58,7 +58,17 @@ public final class StreamsBuilder {
     }
 
     public <K, V> KStream<K, V> stream(String topic, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
-        return TypedSources.stream(graph, topic, keyClass, valueClass, consumed);
+        return stream(List.of(topic), keyClass, valueClass, consumed);
+    }
+
+    /** Reads the values of several topics as a class. Records that are available at the same time are merged by event time. */
+    public <V> KStream<String, V> stream(Collection<String> topics, Class<V> valueClass) {
+        return stream(topics, String.class, valueClass, Consumed.with(null, null));
+    }
+
+    public <K, V> KStream<K, V> stream(
+            Collection<String> topics, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
+        return TypedSources.stream(graph, List.copyOf(topics), keyClass, valueClass, consumed);
     }
 
     /** Reads a topic as a table of classes. Its store and repartition topic are named {@code TOPIC-table}. */

@@ -26,6 +26,14 @@ public record Grouped<K, V>(
         return new Grouped<>(name, keySerde, valueSerde);
     }
 
+    public static <K, V> Grouped<K, V> keySerde(@Nullable Serde<K> keySerde) {
+        return with(keySerde, null);
+    }
+
+    public static <K, V> Grouped<K, V> valueSerde(@Nullable Serde<V> valueSerde) {
+        return with(null, valueSerde);
+    }
+
     public static <K, V> Grouped<K, V> as(String name) {
         return new Grouped<>(name, null, null);
     }

@@ -13,6 +13,14 @@ public record Joined<K, V>(
         TopologyNames.check(name);
     }
 
+    public static <K, V> Joined<K, V> keySerde(@Nullable Serde<K> keySerde) {
+        return with(keySerde, null);
+    }
+
+    public static <K, V> Joined<K, V> valueSerde(@Nullable Serde<V> valueSerde) {
+        return with(null, valueSerde);
+    }
+
     public static <K, V> Joined<K, V> as(String name) {
         return new Joined<>(name, null, null);
     }

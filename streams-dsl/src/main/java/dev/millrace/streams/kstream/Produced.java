@@ -17,6 +17,14 @@ public record Produced<K, V>(
         return new Produced<>(keySerde, valueSerde, null);
     }
 
+    public static <K, V> Produced<K, V> keySerde(@Nullable Serde<K> keySerde) {
+        return with(keySerde, null);
+    }
+
+    public static <K, V> Produced<K, V> valueSerde(@Nullable Serde<V> valueSerde) {
+        return with(null, valueSerde);
+    }
+
     public static <K, V> Produced<K, V> as(String name) {
         return new Produced<>(null, null, name);
     }

@@ -50,9 +50,6 @@ public final class TopologyGraph {
 
     /** Starts a stream from external topics. */
     public <K, V> KStream<K, V> stream(List<String> topics, Consumed<K, V> consumed) {
-        if (topics.isEmpty()) {
-            throw new TopologyException("A stream needs at least one topic to read.");
-        }
         String name = consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX);
         PlanNode source = sourceOf(topics, name, consumed);
         return new StreamStage<>(this, source, consumed.keySerde(), consumed.valueSerde(), false);
@@ -86,11 +83,14 @@ public final class TopologyGraph {
     }
 
     /** Returns the source of a topic that is read as classes. */
-    PlanNode typedSource(String topic, Consumed<?, ?> consumed) {
-        return sourceOf(List.of(topic), consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX), consumed);
+    PlanNode typedSource(List<String> topics, Consumed<?, ?> consumed) {
+        return sourceOf(topics, consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX), consumed);
     }
 
     private <K, V> PlanNode sourceOf(List<String> topics, String name, Consumed<K, V> consumed) {
+        if (topics.isEmpty()) {
+            throw new TopologyException("A stream needs at least one topic to read.");
+        }
         for (PlanNode source : sources) {
             List<String> read = ((Step.Source) source.step()).topics();
             if (read.equals(topics)) {

@@ -12,6 +12,7 @@ import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.topic.TypedSerde;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -24,8 +25,8 @@ public final class TypedSources {
     private TypedSources() {}
 
     public static <K, V> KStream<K, V> stream(
-            TopologyGraph graph, String topic, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
-        PlanNode source = graph.typedSource(topic, typed(keyClass, valueClass, consumed));
+            TopologyGraph graph, List<String> topics, Class<K> keyClass, Class<V> valueClass, Consumed<K, V> consumed) {
+        PlanNode source = graph.typedSource(topics, typed(keyClass, valueClass, consumed));
         return new StreamStage<>(graph, source, InferredSerde.placeholder(), InferredSerde.placeholder(), true);
     }
 
@@ -141,7 +142,7 @@ public final class TypedSources {
         }
         Materialized<K, V> kept =
                 Options.withSerdes(materialized, InferredSerde.placeholder(), InferredSerde.placeholder());
-        PlanNode source = graph.typedSource(topic, consumed.withName(name + "-source"));
+        PlanNode source = graph.typedSource(List.of(topic), consumed.withName(name + "-source"));
         PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
         PlanNode rows = graph.repartition(keyed, new Repartition(name, kept.keySerde(), kept.valueSerde(), null));
         graph.readFirst(rows);

@@ -69,6 +69,10 @@ public final class TestOutputTopic<K, V> {
         return records;
     }
 
+    public List<V> readValuesToList() {
+        return readRecordsToList().stream().map(TestRecord::value).toList();
+    }
+
     public List<KeyValue<K, V>> readKeyValuesToList() {
         var records = new ArrayList<KeyValue<K, V>>();
         while (!isEmpty()) {
