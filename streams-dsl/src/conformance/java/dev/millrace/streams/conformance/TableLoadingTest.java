@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.Materialized;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -91,6 +96,59 @@ class TableLoadingTest {
 
             write(customers, "new");
             awaitAllJoinedWith("new", instances.start("a"));
+        }
+    }
+
+    @Test
+    void a_new_aggregate_is_refused_until_a_new_store_sends_it_the_rows_that_a_stream_then_joins() {
+        String customers = cluster.newTopic("customers", 1);
+        int rows = 45_000;
+        cluster.produce(
+                customers,
+                LongStream.range(0, rows)
+                        .mapToObj(id -> new Event("" + id, "{\"id\":" + id + ",\"name\":\"a\"}", 0))
+                        .toList());
+        var settings = Map.of(
+                "application.id",
+                customers,
+                "bootstrap.servers",
+                cluster.bootstrap(),
+                "processing.guarantee",
+                "exactly_once_v2",
+                "state.dir",
+                cluster.folder(customers).toString());
+        builder.table(customers, Customer.class, Customer::id);
+        assertThat(run(builder.build(), settings)).isNull();
+        cluster.produce(orders, List.of(new Event("order", "{\"customer\":1}", 0)));
+
+        assertThat(run(namesakes(customers, table -> table), settings))
+                .hasMessageStartingWith("Aggregate 'names' is new");
+        assertThat(run(namesakes(customers, table -> table.mapValues(row -> row, Materialized.as("copy"))), settings))
+                .isNull();
+        assertThat(joined).isEqualTo(Map.of(1L, "" + rows));
+    }
+
+    /** Joins each order with the number of customers that are named "a". */
+    private Topology namesakes(String customers, UnaryOperator<KTable<Long, Customer>> prepared) {
+        var changed = new StreamsBuilder();
+        KTable<String, Long> names = prepared.apply(changed.table(customers, Customer.class, Customer::id))
+                .groupBy((id, customer) -> KeyValue.pair(customer.name(), id))
+                .count(Materialized.as("names"));
+        changed.stream(orders, Order.class)
+                .selectKey((key, order) -> "a")
+                .leftJoin(names, (order, count) -> KeyValue.pair(order.customer(), "" + count))
+                .foreach((name, result) -> joined.put(result.key, result.value));
+        return changed.build();
+    }
+
+    /** Returns the failure, or null if the application has processed all its input. */
+    private static Throwable run(Topology topology, Map<String, String> settings) {
+        try (var application = new StreamsApplication(topology, settings)) {
+            application.start();
+            Awaitility.await()
+                    .until(() -> application.state() == ApplicationState.ERROR
+                            || (application.state() == ApplicationState.RUNNING && application.drained()));
+            return application.failure();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.streams.operator;
 
+import dev.millrace.streams.plan.BackfillMark;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.StoreSpec;
@@ -63,6 +64,9 @@ public interface OperatorSetup {
      * @param initial the value until the first commit
      */
     CommittedLong committedLong(StoreSpec store, char tag, long initial);
+
+    /** Has the task send the existing rows of the first parent to the receiver, unless it has committed the mark. */
+    Backfill backfill(BackfillMark mark, Backfill.Receiver receiver);
 
     /** Returns a store that an earlier operator of the task has opened. */
     RestorableStore store(PlanNode owner, String name);

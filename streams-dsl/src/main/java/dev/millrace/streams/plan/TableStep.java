@@ -33,6 +33,16 @@ public sealed interface TableStep extends Step {
      * @param informsParent whether the parent learns that old values are needed downstream. A filter then sends no needless deletions
      */
     record Materialize(StoreSpec store, boolean informsParent) implements TableStep {
+
+        public BackfillMark backfill() {
+            return new BackfillMark(store, 1);
+        }
+
+        @Override
+        public List<BackfillMark> backfills() {
+            return List.of(backfill());
+        }
+
         @Override
         public List<StoreSpec> stores() {
             return List.of(store);

@@ -46,6 +46,12 @@ final class CommittedNumbers {
         return number;
     }
 
+    /** Returns a number that several operators of the task may ask for. */
+    CommittedLong share(String owner, char tag, long initial) {
+        CommittedLong known = numbers.get(nameOf(owner, tag));
+        return known != null ? known : open(owner, tag, initial);
+    }
+
     /** Returns the name of a number in the metadata. It is a hash, since the metadata is small. */
     static String nameOf(String owner, char tag) {
         return Integer.toUnsignedString(owner.hashCode(), Character.MAX_RADIX) + tag;

@@ -106,8 +106,9 @@ public final class LocalExchange {
         for (Lane lane : lanes.values()) {
             if (!lane.open) {
                 lane.open = lane.readers.stream()
-                        .allMatch(reader ->
-                                isFetched.test(reader.partition) && reader.task.buffered(reader.partition) == 0);
+                        .allMatch(reader -> isFetched.test(reader.partition)
+                                && reader.task.buffered(reader.partition) == 0
+                                && !reader.task.graph().isBackfilling());
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.millrace.streams.process;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
+import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.Idleness;
@@ -19,6 +20,7 @@ import dev.millrace.streams.operator.rank.RankOperators;
 import dev.millrace.streams.operator.stream.StreamOperators;
 import dev.millrace.streams.operator.table.TableOperators;
 import dev.millrace.streams.operator.window.WindowOperators;
+import dev.millrace.streams.plan.BackfillMark;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.JoinStep;
@@ -59,6 +61,7 @@ final class NodeSetup implements OperatorSetup {
     final List<TaskStore> taskStores = new ArrayList<>();
     final Map<String, RestorableStore> changelogs = new HashMap<>();
     final Map<String, RestorableStore> storesByName = new HashMap<>();
+    final List<Backfill> backfills = new ArrayList<>();
 
     private final PlanNode node;
     private final TaskContext context;
@@ -112,6 +115,7 @@ final class NodeSetup implements OperatorSetup {
 
     /** Flushes the operator, then its stores. Returns false if the time was up before. */
     boolean flush(BooleanSupplier timeIsUp) {
+        backfills.forEach(Backfill::step);
         boolean done = operator().flush(timeIsUp);
         for (TaskStore store : taskStores) {
             done = done && store.flush(timeIsUp);
@@ -166,7 +170,7 @@ final class NodeSetup implements OperatorSetup {
         String place = "topic '" + topic + "'";
         Defaults defaults = blueprint.defaults();
         SerdeUse.Pair serdes = isInternal(sink.topic())
-                ? serdes(place, REGROUPING, sink.keySerde(), sink.valueSerde())
+                ? checked(serdes(place, REGROUPING, sink.keySerde(), sink.valueSerde()), topic)
                 : SerdeUse.Pair.of(
                         name(), place, "Produced", defaults.outputKeySerde(sink), defaults.outputValueSerde(sink));
         return new SinkOperator(this, context, topic, serdes);
@@ -255,7 +259,9 @@ final class NodeSetup implements OperatorSetup {
     public ChangelogFormat format(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         String physical = topics.physical(topic);
         return new ChangelogFormat(
-                serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical, false);
+                checked(serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical),
+                physical,
+                false);
     }
 
     @Override
@@ -275,6 +281,13 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public CommittedLong committedLong(StoreSpec store, char tag, long initial) {
         return numbers.open(topics.changelog(store), tag, initial);
+    }
+
+    @Override
+    public Backfill backfill(BackfillMark mark, Backfill.Receiver receiver) {
+        var backfill = new Backfill(this, mark, receiver);
+        backfills.add(backfill);
+        return backfill;
     }
 
     @Override
@@ -303,7 +316,13 @@ final class NodeSetup implements OperatorSetup {
     }
 
     private SerdeUse.Pair serdes(StoreSpec store) {
-        return serdes("store '" + store.name() + "'", "Materialized", store.keySerde(), store.valueSerde());
+        SerdeUse.Pair serdes =
+                serdes("store '" + store.name() + "'", "Materialized", store.keySerde(), store.valueSerde());
+        return KeyTypeCheck.forStore(serdes, store, topics, numbers);
+    }
+
+    private SerdeUse.Pair checked(SerdeUse.Pair serdes, String repartitionTopic) {
+        return KeyTypeCheck.forTopic(serdes, repartitionTopic, topics, numbers);
     }
 
     private SerdeUse.Pair serdes(

@@ -1,5 +1,6 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.window.WindowQueries;
@@ -14,6 +15,7 @@ import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.TaskStore;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class OperatorChain implements TaskGraph {
     private final TaskWatermarks watermarks;
     private final WindowClosing closing;
     private final Caller[] callers;
+    private final Backfill[] backfills;
 
     private long lastRecordMs;
 
@@ -56,6 +59,8 @@ public final class OperatorChain implements TaskGraph {
             }
         }
         this.callers = operators.stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
+        this.backfills =
+                nodes.values().stream().flatMap(node -> node.backfills.stream()).toArray(Backfill[]::new);
         this.inputs = topics.inputPlan();
         this.watermarks = new TaskWatermarks(task, nodes, topics, numbers);
         this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers, watermarks);
@@ -134,6 +139,7 @@ public final class OperatorChain implements TaskGraph {
     @Override
     public void start() {
         lastRecordMs = context.wallClockMs();
+        Arrays.stream(backfills).forEach(Backfill::start);
         operators.forEach(Operator::start);
     }
 
@@ -161,12 +167,22 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean isFull() {
-        return watermarks.isBehind() || callsAreFull();
+        return watermarks.isBehind() || callsAreFull() || isBackfilling();
     }
 
     private boolean callsAreFull() {
         for (Caller caller : callers) {
             if (caller.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean isBackfilling() {
+        for (Backfill backfill : backfills) {
+            if (!backfill.isDone()) {
                 return true;
             }
         }
@@ -224,7 +240,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean commitRequested() {
-        return context.commitRequested || watermarks.isBehind();
+        return context.commitRequested || watermarks.isBehind() || isBackfilling();
     }
 
     @Override

@@ -216,6 +216,9 @@ final class TaskContext implements OperatorContext {
      * would drop all records.
      */
     void serializationFailed(SerdeUse serde, @Nullable Object given, RuntimeException cause) {
+        if (cause instanceof RecordFailedException refusal) {
+            throw refusal;
+        }
         failIfAllRecordsWould(serde.cannotWrite(given), cause);
         boolean wrongType = cause instanceof ClassCastException;
         respond(

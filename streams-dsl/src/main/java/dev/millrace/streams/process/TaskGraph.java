@@ -65,6 +65,11 @@ public interface TaskGraph extends AutoCloseable {
 
     default void afterStep(long nowMs) {}
 
+    /** Returns whether an added operator has yet to receive rows of its table. Each flush sends some. */
+    default boolean isBackfilling() {
+        return false;
+    }
+
     /** Returns whether the next record has to wait for open calls or a commit. Called before each record. */
     default boolean isFull() {
         return false;
@@ -95,7 +100,7 @@ public interface TaskGraph extends AutoCloseable {
     /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */
     boolean flush(BooleanSupplier timeIsUp);
 
-    /** Returns whether an operator has asked for a commit since the last flush. */
+    /** Returns whether an operator has asked for a commit since the last flush, or a backfill needs one for its next step. */
     default boolean commitRequested() {
         return false;
     }

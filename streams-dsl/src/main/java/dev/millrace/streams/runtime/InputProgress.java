@@ -44,10 +44,8 @@ public final class InputProgress {
         Set<String> topics = TopicSetup.externalInputs(engine.topics, admin);
         topics.addAll(engine.topics.repartitionTopics());
         Map<TopicPartition, OffsetAndMetadata> committed = committed();
-        if (engine.topics instanceof InternalTopics own && !Backfills.areCommitted(own, committed)) {
-            return false;
-        }
-        return hasReached(topics, offsetsOf(committed))
+        return !awaitsBackfill(committed)
+                && hasReached(topics, offsetsOf(committed))
                 && hasReached(engine.topics.globalTopics(), engine.globalOffsets)
                 && hasReleasedResults(committed);
     }
@@ -61,6 +59,11 @@ public final class InputProgress {
         Set<TopicPartition> partitions = partitions(plan.topics());
         return !plan.withPartitionsOf(partitions).delaysResults()
                 || WatermarkTracker.areSettled(plan, committed, partitions);
+    }
+
+    /** Returns whether an added operator has yet to receive some rows of its table. */
+    boolean awaitsBackfill(Map<TopicPartition, OffsetAndMetadata> committed) {
+        return engine.topics instanceof InternalTopics own && !Backfills.areCommitted(own, committed);
     }
 
     /** Returns whether the application has committed all records of these topics, or they have none. */

@@ -147,6 +147,9 @@ public final class InputWatcher implements AutoCloseable {
     private void check(InputProgress progress) throws InterruptedException {
         long nowMs = System.currentTimeMillis();
         Map<TopicPartition, OffsetAndMetadata> committed = progress.committed();
+        if (progress.awaitsBackfill(committed)) {
+            return; // The offsets don't show the rows that are still to come.
+        }
         long betweenMs = engine.clock.nowMs();
         Map<TopicPartition, Long> ends = progress.ends(plan.flow().feeds().keySet());
         watermarks.onOffsets(committed, betweenMs, ends, ending != null);

@@ -2,9 +2,11 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.evolution.TableAggregates;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
+import dev.millrace.streams.plan.InternalTopics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -62,19 +65,20 @@ final class TopologyGuard {
     /**
      * Compares the topology with the last one, and changes nothing.
      *
-     * @throws TopologyException if state or unprocessed records would be left behind without the user's consent
+     * @throws TopologyException if state or unprocessed records would be left behind without the user's consent, or an aggregate would be wrong
      */
     Verdict check() throws InterruptedException {
         Set<String> existing = TopicSetup.await(admin.listTopics().names());
         List<TopicRole> now = TopicRoles.of(engine.topics);
         List<TopicRole> recorded = existing.contains(topic) ? read() : null;
         List<TopicRole> before = recorded != null ? recorded : TopologyChange.guessBefore(now, existing);
-        List<TopicRole> roles = new TopologyChange(before, now, kept(now, existing))
-                .resolve(name -> existing.contains(name) && hasRecords(name));
+        Map<String, String> kept = kept(now, existing);
+        Predicate<String> filled = name -> existing.contains(name) && hasRecords(name);
+        List<TopicRole> roles = new TopologyChange(before, now, kept).resolve(filled);
         Set<String> left = topics(before);
         left.removeAll(topics(roles));
         engine.settings.list(Settings.TOPICS_DISCARD).forEach(left::remove);
-        left.removeIf(name -> !existing.contains(name) || !hasRecords(name));
+        left.removeIf(filled.negate());
         if (!left.isEmpty()) {
             List<String> fresh = roles.stream()
                     .filter(role -> !topics(before).contains(role.topic()))
@@ -89,9 +93,14 @@ final class TopologyGuard {
                                     + "=NEW:OLD, where NEW is one of " + fresh));
         }
         var verdict = new Verdict(roles, !roles.equals(recorded == null ? List.of() : recorded));
+        if (engine.topics instanceof InternalTopics own) {
+            Set<String> continued = topics(before);
+            continued.addAll(kept.values());
+            new TableAggregates(own.withNames(verdict.renamed()), continued, filled).check();
+        }
         verdict.renamed()
-                .forEach((name, kept) ->
-                        LOG.info("Internal topic has another name on the brokers: name={} topic={}", name, kept));
+                .forEach((name, other) ->
+                        LOG.info("Internal topic has another name on the brokers: name={} topic={}", name, other));
         return verdict;
     }
 

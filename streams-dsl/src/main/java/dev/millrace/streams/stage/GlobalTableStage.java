@@ -11,8 +11,11 @@ import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.record.stored.InferredSerde;
+import dev.millrace.streams.record.stored.KeyTypes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +69,14 @@ record GlobalTableStage<K, V>(
                 false,
                 Map.of(),
                 false,
-                keyOrigin.getName());
+                layoutOf(keyOrigin));
         return new GlobalTableStage<>(graph, graph.add(name, new Step.GlobalTable(topic, store), keyed), storeName);
+    }
+
+    /** The components count too, since the key may be one of them, and has other bytes as an int than as a long. */
+    private static String layoutOf(Class<?> keyOrigin) {
+        int types = Objects.hash(KeyTypes.fingerprint(keyOrigin), Arrays.toString(keyOrigin.getRecordComponents()));
+        return keyOrigin.getName() + "-" + Integer.toHexString(types);
     }
 
     /** Returns the node of a table that the program passes to an operator of the graph. */

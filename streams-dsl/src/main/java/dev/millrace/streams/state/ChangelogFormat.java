@@ -107,10 +107,12 @@ public final class ChangelogFormat {
 
     /** Always fails the task: a serde that doesn't fit refuses all records, so dropping one would not help. */
     private static RecordFailedException failed(String message, SerdeUse serde, RuntimeException cause) {
-        return new RecordFailedException(
-                cause instanceof UnfitValueException
-                        ? message + ": " + cause.getMessage() + "."
-                        : message + " (" + cause.getMessage() + "). To mend it, " + serde.remedy() + ".",
-                cause);
+        return cause instanceof RecordFailedException refusal
+                ? refusal
+                : new RecordFailedException(
+                        cause instanceof UnfitValueException
+                                ? message + ": " + cause.getMessage() + "."
+                                : message + " (" + cause.getMessage() + "). To mend it, " + serde.remedy() + ".",
+                        cause);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Set;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when two keys are equal: when their serialized bytes are, as in the log. Types whose {@code equals} gives the
@@ -20,18 +21,22 @@ final class KeyIdentity {
             Serdes.UUIDSerde.class);
 
     private final boolean plain;
-    private final boolean inferred;
+    private final @Nullable InferredSerde inferred;
     private final ChangelogFormat format;
 
     KeyIdentity(Serde<?> keySerde, ChangelogFormat format) {
         this.plain = EQUAL_WHEN_BYTES_ARE.contains(keySerde.getClass());
-        this.inferred = keySerde instanceof InferredSerde;
+        this.inferred = keySerde instanceof InferredSerde serde ? serde : null;
         this.format = format;
     }
 
     /** Returns the key itself, or its {@link Bytes}. */
     Object of(Object key) {
-        return plain || (inferred && PlainKeys.include(key)) ? key : new Bytes(format.keyBytes(key));
+        if (inferred != null && PlainKeys.include(key)) {
+            inferred.check(key);
+            return key;
+        }
+        return plain ? key : new Bytes(format.keyBytes(key));
     }
 
     record Bytes(byte[] bytes) {

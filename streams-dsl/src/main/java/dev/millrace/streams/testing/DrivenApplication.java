@@ -2,8 +2,10 @@ package dev.millrace.streams.testing;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.evolution.TableAggregates;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -84,9 +87,11 @@ final class DrivenApplication {
     /** Builds the tasks of a topology. They continue from the offsets and stores of the previous tasks, if any. */
     void start(TopologyPlan plan) {
         var named = new InternalTopics(settings.applicationId(), plan);
-        roles = new TopologyChange(roles, TopicRoles.of(named), Map.of())
-                .resolve(topic -> !log.of(topic).isEmpty());
-        InternalTopics topics = named.withNames(roles.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
+        Predicate<String> hasRecords = topic -> !log.of(topic).isEmpty();
+        List<TopicRole> resolved = new TopologyChange(roles, TopicRoles.of(named), Map.of()).resolve(hasRecords);
+        InternalTopics topics = named.withNames(resolved.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
+        new TableAggregates(topics, roles.stream().map(TopicRole::topic).collect(toSet()), hasRecords).check();
+        roles = resolved;
         inputs = topics.inputPlan();
         TaskBlueprint blueprint = blueprint(topics);
         startGlobal(blueprint);

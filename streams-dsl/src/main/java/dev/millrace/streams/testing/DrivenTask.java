@@ -90,6 +90,9 @@ final class DrivenTask {
             task().add(partition, List.copyOf(records.subList(position, records.size())));
             return records.size();
         });
+        while (task().graph().isBackfilling()) {
+            task().flush();
+        }
         return task().step(nowMs, Integer.MAX_VALUE, lag) > 0;
     }
 

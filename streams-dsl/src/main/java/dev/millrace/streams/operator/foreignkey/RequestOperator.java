@@ -1,10 +1,8 @@
 package dev.millrace.streams.operator.foreignkey;
 
-import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.ForeignKeyStep;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,6 @@ final class RequestOperator extends Operator {
     private final JoinFormat format;
     private final boolean left;
     private final int partition;
-    private final Backfill backfill;
 
     RequestOperator(OperatorSetup setup, ForeignKeyStep.Subscribe step) {
         super(setup);
@@ -22,24 +19,7 @@ final class RequestOperator extends Operator {
         this.left = step.join().left();
         this.partition = setup.partition();
         setup.parentTable(0).sendOldValues(true);
-        this.backfill =
-                new Backfill(setup, step.backfill(), (key, row) -> process(key, row.value(), row.timestampMs()));
-    }
-
-    @Override
-    public void start() {
-        backfill.step();
-    }
-
-    @Override
-    public void afterStep() {
-        backfill.maybeRequestCommit();
-    }
-
-    @Override
-    public boolean flush(BooleanSupplier timeIsUp) {
-        backfill.step();
-        return true;
+        setup.backfill(step.backfill(), this::process);
     }
 
     @Override

@@ -30,8 +30,7 @@ final class RowSender extends Operator {
         this.ranking = step.ranking();
         this.format = new RankFormat(setup, ranking);
         this.partition = setup.partition();
-        this.backfill = new Backfill(
-                setup, step.backfill(), (key, row) -> processChange(key, row.value(), null, row.timestampMs()));
+        this.backfill = setup.backfill(step.backfill(), this::process);
         if (ranking.grouping() != null) {
             table.sendOldValues(true);
         }
@@ -55,18 +54,8 @@ final class RowSender extends Operator {
     }
 
     @Override
-    public void start() {
-        backfill.step();
-    }
-
-    @Override
-    public void afterStep() {
-        backfill.maybeRequestCommit();
-    }
-
-    @Override
     public boolean flush(BooleanSupplier timeIsUp) {
-        backfill.step();
+
         if (backfill.isDone()) {
             closeTimeMs = table.closeTimeMs();
         }
