@@ -52,12 +52,13 @@ public final class DiskStorage implements TableStorage {
         }
         requireOpen();
         try {
-            if (Files.exists(folder.resolve(ROCKSDB))) {
-                openRocks();
-            } else if (Files.exists(folder.resolve(SNAPSHOT))) {
+            if (Files.exists(folder.resolve(SNAPSHOT))) {
+                StateDirectory.delete(folder.resolve(ROCKSDB)); // A crash may have interrupted the move.
                 MemoryStorage snapshot = SnapshotFile.read(folder.resolve(SNAPSHOT));
                 rows = snapshot;
                 account(snapshot.packedRows().length);
+            } else if (Files.exists(folder.resolve(ROCKSDB))) {
+                openRocks();
             }
             checkpoint = rows.checkpoint();
             if (checkpoint == null) {
@@ -134,7 +135,7 @@ public final class DiskStorage implements TableStorage {
     }
 
     private void writeSmall(MemoryStorage small, List<Row> changes, byte[] floor, Checkpoint next) throws IOException {
-        if (MemoryStorage.packedBytes(changes) > SNAPSHOT_BYTES_MAX) {
+        if (MemoryStorage.packedBytes(changes, SNAPSHOT_BYTES_MAX) > SNAPSHOT_BYTES_MAX) {
             moveToRocks(small);
             rows.write(changes, floor, next);
             return;
@@ -155,19 +156,22 @@ public final class DiskStorage implements TableStorage {
                 all.add(row);
             }
         }
-        openRocks();
+        RocksStorage large = openRocks();
         account(0);
         Checkpoint last = small.checkpoint();
         if (last != null) {
-            rows.write(all, KeyRange.ALL.from(), last);
+            large.write(all, KeyRange.ALL.from(), last);
+            large.awaitFlush(); // A store without a changelog has no other copy.
         }
         Files.deleteIfExists(folder.resolve(SNAPSHOT));
     }
 
-    private void openRocks() {
+    private RocksStorage openRocks() {
         RocksOptions options = budget.acquireRocks();
         try {
-            rows = new RocksStorage(folder.resolve(ROCKSDB), options);
+            var opened = new RocksStorage(folder.resolve(ROCKSDB), options);
+            rows = opened;
+            return opened;
         } catch (StorageFailure e) {
             budget.releaseRocks();
             throw e;

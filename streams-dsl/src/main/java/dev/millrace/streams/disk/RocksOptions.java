@@ -4,6 +4,7 @@ import dev.millrace.streams.errors.StreamsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.utils.Utils;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -27,6 +28,9 @@ final class RocksOptions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RocksOptions.class);
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int CACHE_SHARD_BITS = 2;
+    /** In a smaller cache, a few whole filters would fill a shard. */
+    private static final long SHARDED_CACHE_BYTES_MIN = 64 * 1024 * 1024;
+
     private static final double INDEX_SHARE = 0.5;
     private static final long ARENA_BLOCK_BYTES = 256 * 1024;
     private static final long MANIFEST_BYTES_MAX = 1024 * 1024;
@@ -35,26 +39,36 @@ final class RocksOptions implements AutoCloseable {
     private static final int SORTED_RUNS_MAX = 7;
     private static final int MERGED_SIZE_PERCENT = 50;
 
-    final Options options;
+    final Options partitionedFilters;
+    final Options wholeFilters;
+    private final long filterBytesMax;
+    private final AtomicLong filterBytes = new AtomicLong();
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
     private final BloomFilter filter;
 
     RocksOptions(long memoryBytes) {
         loadLibrary();
-        cache = new LRUCache(memoryBytes, CACHE_SHARD_BITS, false, INDEX_SHARE);
+        cache = new LRUCache(
+                memoryBytes, memoryBytes < SHARDED_CACHE_BYTES_MIN ? 0 : CACHE_SHARD_BITS, false, INDEX_SHARE);
         writeBuffers = new WriteBufferManager(memoryBytes / 2, cache);
         filter = new BloomFilter(FILTER_BITS_PER_KEY);
+        filterBytesMax = memoryBytes / 3;
+        partitionedFilters = options(true);
+        wholeFilters = options(false);
+    }
+
+    private Options options(boolean partitionsFilters) {
         // Partitioned indexes and filters load in small blocks, so a table may outgrow the cache.
         var format = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
+                .setPartitionFilters(partitionsFilters)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinTopLevelIndexAndFilter(true);
-        options = new Options()
+        var options = new Options()
                 .setCreateIfMissing(true)
                 .setTableFormatConfig(format)
                 .setWriteBufferManager(writeBuffers)
@@ -73,6 +87,16 @@ final class RocksOptions implements AutoCloseable {
         try (var compaction = new CompactionOptionsUniversal()) {
             options.setCompactionOptionsUniversal(compaction.setSizeRatio(MERGED_SIZE_PERCENT));
         }
+        return options;
+    }
+
+    void addFilterBytes(long difference) {
+        filterBytes.addAndGet(difference);
+    }
+
+    /** Returns whether the cache can hold the filters of all open databases, with room for indexes and write buffers. */
+    boolean filtersFit() {
+        return filterBytes.get() <= filterBytesMax;
     }
 
     /** Unpacks and loads the native library, once per JVM. */
@@ -108,7 +132,8 @@ final class RocksOptions implements AutoCloseable {
 
     @Override
     public void close() {
-        options.close();
+        partitionedFilters.close();
+        wholeFilters.close();
         filter.close();
         writeBuffers.close();
         cache.close();

@@ -6,6 +6,7 @@ import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.Row;
 import dev.millrace.streams.state.TableStorage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,15 +14,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.EnvOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.SstFileWriter;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -37,45 +37,67 @@ final class RocksStorage implements TableStorage {
     private static final byte[] AFTER_ROWS = {ROW_PREFIX + 1};
 
     private static final int INGESTED_ROWS_MIN = 100_000;
+    private static final int BUFFERED_KEY_BYTES_MAX = 1024;
+    private static final int BUFFERED_VALUE_BYTES_MAX = 16 * 1024;
 
     private final RocksDB database;
-    private final RocksOptions shared;
+    private final Filters filters;
     private final Path incoming;
+    private final ReadOptions reading;
+    private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(1 + BUFFERED_KEY_BYTES_MAX);
+    private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(BUFFERED_VALUE_BYTES_MAX);
     private final Set<Scan> scans = new HashSet<>();
     private byte[] deletedBelow = KeyRange.ALL.from();
-    private boolean lastWasAbsent;
 
     RocksStorage(Path folder, RocksOptions shared) {
-        this.shared = shared;
         this.incoming = folder.resolve("incoming");
         try {
             // After a crash it may be a second link to a file of the database, which a new write would overwrite.
             Files.deleteIfExists(incoming);
-            database = RocksDB.open(shared.options, folder.toString());
+            database = RocksDB.open(shared.partitionedFilters, folder.toString());
         } catch (RocksDBException e) {
             throw failure(e);
         } catch (IOException e) {
             throw new StorageFailure(e, false);
         }
+        reading = new ReadOptions();
+        filters = new Filters(database, shared);
+        try {
+            filters.account();
+        } catch (RocksDBException e) {
+            close();
+            throw failure(e);
+        }
     }
 
     @Override
     public @Nullable Checkpoint checkpoint() {
-        byte[] bytes = read(CHECKPOINT_KEY);
-        return bytes == null ? null : Checkpoint.fromBytes(bytes);
+        try {
+            byte[] bytes = database.get(CHECKPOINT_KEY);
+            return bytes == null ? null : Checkpoint.fromBytes(bytes);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        return read(rowKey(key));
-    }
-
-    private byte @Nullable [] read(byte[] key) {
         try {
-            // For an absent key, get() throws and catches a C++ exception, which takes longer than the look-up.
-            // For a present key, asking first doubles the work. The last look-up predicts the next.
-            byte[] value = lastWasAbsent && !database.keyMayExist(key, null) ? null : database.get(key);
-            lastWasAbsent = value == null;
+            if (key.length > BUFFERED_KEY_BYTES_MAX) {
+                return database.get(rowKey(key));
+            }
+            // For an absent key, the get() of arrays throws and catches a C++ exception, which takes longer than the
+            // look-up.
+            keyBuffer.clear().put(ROW_PREFIX).put(key).flip();
+            int length = database.get(reading, keyBuffer, valueBuffer.clear());
+            if (length == RocksDB.NOT_FOUND) {
+                return null;
+            }
+            if (length > BUFFERED_VALUE_BYTES_MAX) {
+                return database.get(rowKey(key));
+            }
+            byte[] value = new byte[length];
+            valueBuffer.get(0, value);
             return value;
         } catch (RocksDBException e) {
             throw failure(e);
@@ -100,59 +122,79 @@ final class RocksStorage implements TableStorage {
 
     @Override
     public void write(List<Row> changes, byte[] floor, Checkpoint checkpoint) {
-        try (var batch = new WriteBatch();
-                var options = new WriteOptions();
-                var flush = new FlushOptions()) {
-            if (changes.size() >= INGESTED_ROWS_MIN) {
-                ingest(changes, checkpoint);
-            } else {
-                add(changes, checkpoint, batch::put, batch::delete);
-            }
+        try (var batch = new WriteBatch()) {
+            Options fileOptions = filters.choose();
             if (Arrays.compareUnsigned(deletedBelow, floor) < 0) {
                 batch.deleteRange(rowKey(deletedBelow), rowKey(floor));
             }
-            database.write(options.setDisableWAL(true), batch);
+            if (changes.size() < INGESTED_ROWS_MIN) {
+                add(changes, checkpoint, batch);
+                apply(batch);
+            } else {
+                // An external file can't hold the deletion. After a crash in between, the old checkpoint lacks only
+                // expired rows.
+                // In the other order, the new one would bring them back.
+                apply(batch);
+                awaitFlush();
+                ingest(changes, checkpoint, fileOptions);
+            }
             deletedBelow = floor;
+            filters.account();
+        } catch (RocksDBException e) {
+            throw failure(e);
+        } catch (IOException e) {
+            throw new StorageFailure(e, false);
+        }
+    }
+
+    private void apply(WriteBatch batch) throws RocksDBException {
+        try (var options = new WriteOptions();
+                var flush = new FlushOptions()) {
+            database.write(options.setDisableWAL(true), batch);
             database.flush(flush.setWaitForFlush(false).setAllowWriteStall(true));
+        }
+    }
+
+    /** Waits until all writes are on the disk. */
+    void awaitFlush() {
+        try (var flush = new FlushOptions()) {
+            database.flush(flush.setWaitForFlush(true).setAllowWriteStall(true));
         } catch (RocksDBException e) {
             throw failure(e);
         }
     }
 
     /** Writes a sorted file, which takes half the time of the way through the write buffer but waits for the disk. */
-    private void ingest(List<Row> changes, Checkpoint checkpoint) throws RocksDBException {
-        try (var environment = new EnvOptions();
-                var file = new SstFileWriter(environment, shared.options);
-                var options = new IngestExternalFileOptions()) {
-            file.open(incoming.toString());
-            add(changes, checkpoint, file::put, file::delete);
+    private void ingest(List<Row> changes, Checkpoint checkpoint, Options fileOptions)
+            throws RocksDBException, IOException {
+        try (var file = new SortedFile(incoming, fileOptions)) {
+            file.add(CHECKPOINT_KEY, checkpoint.toBytes());
+            for (Row row : changes) {
+                file.add(rowKey(row.key()), row.value());
+            }
             file.finish();
+        }
+        try (var options = new IngestExternalFileOptions()) {
             database.ingestExternalFile(List.of(incoming.toString()), options.setMoveFiles(true));
         }
     }
 
-    private static void add(List<Row> changes, Checkpoint checkpoint, Put put, Delete delete) throws RocksDBException {
-        put.accept(CHECKPOINT_KEY, checkpoint.toBytes());
+    private static void add(List<Row> changes, Checkpoint checkpoint, WriteBatch batch) throws RocksDBException {
+        batch.put(CHECKPOINT_KEY, checkpoint.toBytes());
         for (Row row : changes) {
             if (row.value() == null) {
-                delete.accept(rowKey(row.key()));
+                batch.delete(rowKey(row.key()));
             } else {
-                put.accept(rowKey(row.key()), row.value());
+                batch.put(rowKey(row.key()), row.value());
             }
         }
-    }
-
-    private interface Put {
-        void accept(byte[] key, byte[] value) throws RocksDBException;
-    }
-
-    private interface Delete {
-        void accept(byte[] key) throws RocksDBException;
     }
 
     @Override
     public void close() {
         List.copyOf(scans).forEach(Scan::close);
+        filters.close();
+        reading.close();
         database.close();
     }
 

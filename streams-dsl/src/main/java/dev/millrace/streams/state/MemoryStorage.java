@@ -30,10 +30,18 @@ public final class MemoryStorage implements TableStorage {
 
     /** Returns the size of rows in packed form. Deletions have none. */
     public static long packedBytes(List<Row> rows) {
+        return packedBytes(rows, Long.MAX_VALUE);
+    }
+
+    /** Does the same, but stops counting beyond the limit. */
+    public static long packedBytes(List<Row> rows, long limit) {
         long bytes = 0;
         for (Row row : rows) {
             byte[] value = row.value();
             bytes += value == null ? 0 : LENGTHS_BYTES + row.key().length + value.length;
+            if (bytes > limit) {
+                break;
+            }
         }
         return bytes;
     }
