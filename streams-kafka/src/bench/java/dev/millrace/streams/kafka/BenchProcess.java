@@ -1,6 +1,7 @@
 package dev.millrace.streams.kafka;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,5 +29,17 @@ final class BenchProcess {
 
     static double cpuSeconds(Process process) {
         return process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+    }
+
+    /** Returns the peak, where the system tells it. */
+    static String residentMemory(Process process) throws IOException {
+        Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+        return !Files.exists(status)
+                ? ""
+                : Files.readAllLines(status).stream()
+                        .filter(line -> line.startsWith("VmHWM"))
+                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024 + " MB")
+                        .findAny()
+                        .orElse("");
     }
 }

@@ -15,6 +15,9 @@ public final class CountingProcess {
 
     static final String PROBE = "probe-";
 
+    /** The prefix of system properties that are settings of the job. */
+    private static final String SETTING = "job.";
+
     enum Engine {
         OWN_DSL,
         KAFKA_TOPOLOGY,
@@ -39,6 +42,9 @@ public final class CountingProcess {
                 Serdes.StringSerde.class,
                 "default.value.serde",
                 Serdes.StringSerde.class));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith(SETTING))
+                .forEach(name -> config.put(name.substring(SETTING.length()), System.getProperty(name)));
         switch (Engine.valueOf(arguments[0])) {
             case OWN_DSL -> startOwn(arguments[2], arguments[3], config);
             case KAFKA_TOPOLOGY -> new MillraceStreams(topology(arguments[2], arguments[3]), config).start();

@@ -3,7 +3,6 @@ package dev.millrace.streams.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +67,7 @@ class JoinBench {
                             engine,
                             ORDERS / ((System.nanoTime() - startNs) / 1e9),
                             BenchProcess.cpuSeconds(process),
-                            residentMemory(process));
+                            BenchProcess.residentMemory(process));
                 } finally {
                     process.destroyForcibly().onExit().join();
                 }
@@ -129,17 +128,5 @@ class JoinBench {
             }
         }
         return hashes;
-    }
-
-    /** Returns the peak, where the system tells it. */
-    private static String residentMemory(Process process) throws IOException {
-        Path status = Path.of("/proc", Long.toString(process.pid()), "status");
-        return !Files.exists(status)
-                ? ""
-                : Files.readAllLines(status).stream()
-                        .filter(line -> line.startsWith("VmHWM"))
-                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024 + " MB")
-                        .findAny()
-                        .orElse("");
     }
 }

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -23,11 +25,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints the time from the launch of a JVM after kill -9 until each partition has committed a correct result. */
+/**
+ * Prints the time from the launch of a JVM until each partition has committed a correct result, without local state and after kill -9, and the time
+ * of random updates in between. An option {@code -Djob.NAME=VALUE} in {@code bench.jvm} is a setting of the job.
+ */
 @Tag("bench")
 class RestartBench {
 
     private static final int KEYS = Integer.getInteger("bench.keys", 10_000_000);
+    private static final int UPDATES = Integer.getInteger("bench.updates", 200_000);
     private static final int KILLS = Integer.getInteger("bench.kills", 3);
     private static final String ENGINES = System.getProperty("bench.engines", "OWN_DSL,KAFKA_TOPOLOGY,KAFKA_STREAMS");
     private static final String JVM_OPTIONS = System.getProperty("bench.jvm", "-Xmx1g");
@@ -35,8 +41,10 @@ class RestartBench {
     /** Adds restarts with a class data archive, or from Java 25 on an AOT cache. Needs a {@code bench.classpath} of jars. */
     private static final boolean ARCHIVE = Boolean.getBoolean("bench.archive");
 
+    /** Makes the keys UUIDs in no order, not short ones that count up. */
+    private static final boolean UUIDS = Boolean.getBoolean("bench.uuids");
+
     private static final byte[] ONE = ByteBuffer.allocate(Long.BYTES).putLong(1).array();
-    private static final int UPDATES = 200_000;
     private static final int PARTITIONS = 4;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -55,6 +63,14 @@ class RestartBench {
                 }
             }
         }
+    }
+
+    private static String keyOf(int number) {
+        if (!UUIDS) {
+            return "key-" + number;
+        }
+        var bits = new SplittableRandom(number);
+        return new UUID(bits.nextLong(), bits.nextLong()).toString();
     }
 
     private final class Run implements AutoCloseable {
@@ -124,7 +140,7 @@ class RestartBench {
                 long startNs = System.nanoTime();
                 send(in, random.ints(UPDATES, 0, KEYS));
                 awaitProbes();
-                System.out.printf("%-15s %-18s %6.2f s%n", engine, "updates", (System.nanoTime() - startNs) / 1e9);
+                report("updates", startNs);
                 kill();
                 send(in, IntStream.empty());
                 launch(purpose + " " + kill, options);
@@ -133,7 +149,7 @@ class RestartBench {
 
         /** Sends the keys, then a probe to each partition. */
         private void send(String topic, IntStream keys) {
-            keys.forEach(key -> producer.send(new ProducerRecord<>(topic, key % PARTITIONS, "key-" + key, ONE)));
+            keys.forEach(key -> producer.send(new ProducerRecord<>(topic, key % PARTITIONS, keyOf(key), ONE)));
             IntStream.range(0, PARTITIONS)
                     .forEach(partition -> producer.send(
                             new ProducerRecord<>(topic, partition, CountingProcess.PROBE + partition, ONE)));
@@ -145,9 +161,17 @@ class RestartBench {
             long startNs = System.nanoTime();
             process = BenchProcess.launch(CountingProcess.class, options, folder, arguments);
             awaitProbes();
+            report(purpose, startNs);
+        }
+
+        private void report(String purpose, long startNs) throws IOException {
             System.out.printf(
-                    "%-15s %-18s %6.2f s, %6.2f s of CPU%n",
-                    engine, purpose, (System.nanoTime() - startNs) / 1e9, BenchProcess.cpuSeconds(process));
+                    "%-15s %-18s %6.2f s; since the launch %6.2f s of CPU %s%n",
+                    engine,
+                    purpose,
+                    (System.nanoTime() - startNs) / 1e9,
+                    BenchProcess.cpuSeconds(process),
+                    BenchProcess.residentMemory(process));
         }
 
         private void awaitProbes() {
