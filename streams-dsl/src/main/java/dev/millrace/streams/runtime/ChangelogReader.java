@@ -4,11 +4,15 @@ import dev.millrace.streams.state.ChangelogExtent;
 import dev.millrace.streams.state.RestorableStore;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -33,6 +37,9 @@ final class ChangelogReader implements AutoCloseable {
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Restoration> restorations = new HashMap<>();
 
+    /** Changelogs that are read, and whose tables may still write their last rows. */
+    private final Map<TopicPartition, Restoration> ending = new HashMap<>();
+
     ChangelogReader(Engine engine, Admin admin, Consumer<byte[], byte[]> consumer) {
         this.engine = engine;
         this.admin = admin;
@@ -54,7 +61,7 @@ final class ChangelogReader implements AutoCloseable {
     }
 
     boolean idle() {
-        return restorations.isEmpty();
+        return restorations.isEmpty() && ending.isEmpty();
     }
 
     /** Starts the restoration of a store, from the checkpoint of its table if it has one, up to an offset or to {@link #LOG_END}. */
@@ -65,6 +72,7 @@ final class ChangelogReader implements AutoCloseable {
 
     /** Stops the restoration of tasks that are gone. */
     void remove(Collection<TopicPartition> changelogs) {
+        ending.keySet().removeAll(changelogs);
         if (restorations.keySet().removeAll(changelogs)) {
             assign();
         }
@@ -88,9 +96,26 @@ final class ChangelogReader implements AutoCloseable {
      * @return the changelogs that are complete
      */
     Set<TopicPartition> step(Duration wait) throws InterruptedException {
-        if (restorations.isEmpty()) {
-            return Set.of();
+        if (!restorations.isEmpty()) {
+            read(wait);
+            keepWithinMemory();
         }
+        var done = new HashSet<TopicPartition>();
+        ending.forEach((changelog, restoration) -> {
+            LocalTable table = restoration.table;
+            if (table == null || restorations.isEmpty() || !table.rows.isWriting()) {
+                if (table != null) {
+                    table.rows.awaitDetached();
+                }
+                restoration.store.onRestoreEnd();
+                done.add(changelog);
+            }
+        });
+        ending.keySet().removeAll(done);
+        return done;
+    }
+
+    private void read(Duration wait) throws InterruptedException {
         positionNew();
         ConsumerRecords<byte[], byte[]> polled = remaining() == 0 ? ConsumerRecords.empty() : consumer.poll(wait);
         for (TopicPartition changelog : polled.partitions()) {
@@ -99,7 +124,6 @@ final class ChangelogReader implements AutoCloseable {
                 apply(restoration, polled.records(changelog));
             }
         }
-        var done = new HashSet<TopicPartition>();
         restorations.forEach((changelog, restoration) -> {
             long position = consumer.position(changelog);
             if (restoration.table != null) {
@@ -109,12 +133,33 @@ final class ChangelogReader implements AutoCloseable {
                 if (restoration.table != null) {
                     restoration.table.onRestoreEnd(System.currentTimeMillis());
                 }
-                restoration.store.onRestoreEnd();
-                done.add(changelog);
+                ending.put(changelog, restoration);
             }
         });
-        remove(done);
-        return done;
+        if (restorations.keySet().removeAll(ending.keySet())) {
+            assign();
+        }
+    }
+
+    /** Starts to write the largest table while a third of the memory is left for reading on, and waits for writes when none is left. */
+    private void keepWithinMemory() {
+        List<LocalTable> tables = Stream.concat(restorations.values().stream(), ending.values().stream())
+                .map(restoration -> restoration.table)
+                .filter(Objects::nonNull)
+                .toList();
+        long bytesMax = engine.state.budget().rowBytesPerThread();
+        if (tables.stream().mapToLong(table -> table.rows.restoredBytes()).sum() > bytesMax / 3 * 2) {
+            Collections.max(tables, Comparator.comparingLong(table -> table.rows.restoredBytes()))
+                    .checkpointRestored(System.currentTimeMillis());
+        }
+        long excess = tables.stream().mapToLong(table -> table.rows.heapBytes()).sum() - bytesMax;
+        for (LocalTable table : tables) {
+            if (excess > 0 || !table.rows.isWriting()) {
+                excess -= table.rows.heapBytes();
+                table.rows.awaitDetached();
+                excess += table.rows.heapBytes();
+            }
+        }
     }
 
     @Override

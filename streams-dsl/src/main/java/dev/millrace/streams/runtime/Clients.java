@@ -42,6 +42,11 @@ public final class Clients {
     /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
     private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
 
+    private static final int POLL_RECORDS_MAX = 1000;
+
+    /** Restoring a record takes so little time that the thread's loop around a smaller poll would be a large part of it. */
+    private static final int RESTORE_POLL_RECORDS_MAX = 5000;
+
     /** The operating system grows a socket's buffer as needed. Kafka's fixed sizes cut a fetch into many small reads. */
     private static final int BUFFER_OF_SYSTEM = -1;
 
@@ -99,6 +104,7 @@ public final class Clients {
 
     Consumer<byte[], byte[]> mainConsumer(int thread, Membership membership) {
         Map<String, Object> config = consumer(KnownKeys.MAIN_CONSUMER_PREFIX);
+        config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS_MAX);
         config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MS_MAX);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // OffsetReset applies the policy of each topic.
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(thread + "-consumer"));
@@ -157,6 +163,7 @@ public final class Clients {
 
     private Consumer<byte[], byte[]> consumerWithoutGroup(String name, int fetchWaitMsMax) {
         Map<String, Object> config = consumer(KnownKeys.RESTORE_CONSUMER_PREFIX);
+        config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RESTORE_POLL_RECORDS_MAX);
         config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, fetchWaitMsMax);
         config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(name));
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
@@ -212,7 +219,6 @@ public final class Clients {
         Map<String, Object> config =
                 given(settings, ConsumerConfig.configNames(), KnownKeys.CONSUMER_PREFIX, ownPrefix);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
-        config.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1000);
         config.putIfAbsent(CommonClientConfigs.RECEIVE_BUFFER_CONFIG, BUFFER_OF_SYSTEM);
         config.putAll(DESERIALIZERS);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);

@@ -86,7 +86,18 @@ final class LocalTable {
     /** Saves a long restoration, whose rows would take too much memory once the task uses them. */
     void onRestoreEnd(long wallClockMs) {
         if (tail() >= UNSAVED_RESTORATION_MAX) {
-            checkpoint(wallClockMs, false);
+            checkpointRestored(wallClockMs);
+        }
+    }
+
+    /** Has another thread sort and write the restored rows, which takes as long as it took to read them. */
+    void checkpointRestored(long wallClockMs) {
+        Runnable write = rows.detachCheckpoint(topicId, offset, wallClockMs);
+        checkpointOffset = offset;
+        if (write != null) {
+            var writer = new Thread(write, "millrace-state-writer-" + changelog);
+            writer.setDaemon(true);
+            writer.start();
         }
     }
 

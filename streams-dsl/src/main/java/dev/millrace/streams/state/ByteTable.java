@@ -29,6 +29,9 @@ public final class ByteTable {
     /** Rows from the changelog. They have no slots until the table is used, and a checkpoint before that writes them as they are. */
     private PackedRows restored = new PackedRows();
 
+    /** Older than {@link #restored}, and newer than the storage. */
+    private @Nullable DetachedWrite detached;
+
     /** Built by the first scan, and kept across checkpoints while scans go on: most tables are never scanned. */
     private @Nullable SortedChanges sorted;
 
@@ -123,21 +126,19 @@ public final class ByteTable {
 
     /** Does the same as {@link #put}, faster for many rows that are not read in between. */
     public synchronized void restore(byte[] key, byte @Nullable [] value) {
-        if (slots.isEmpty() && sorted == null) {
-            restored.add(key, value);
-        } else {
+        if (isInUse()) {
             put(key, value);
+        } else {
+            restored.add(key, value);
         }
     }
 
     private void unpack() {
+        awaitDetached();
         PackedRows rows = restored;
         if (rows.size() > 0) {
             restored = new PackedRows();
-            for (int index = 0; index < rows.size(); index++) {
-                Row row = rows.get(index);
-                put(row.key(), row.value());
-            }
+            rows.unsorted().forEach(row -> put(row.key(), row.value()));
         }
     }
 
@@ -189,6 +190,7 @@ public final class ByteTable {
     public synchronized long heapBytes() {
         return slotBytes
                 + restored.heapBytes()
+                + (detached == null ? 0 : detached.heapBytes())
                 + residentBytes
                 + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES)
                 + owner.cachedBytes();
@@ -201,13 +203,58 @@ public final class ByteTable {
      */
     public void checkpoint(Uuid topicId, long offset, long nowMs, boolean evict) {
         // The owner runs outside the lock: queries take its locks first.
-        write(new Checkpoint(owner.layout(), topicId, offset, nowMs, owner.prepareCheckpoint()), evict);
+        write(prepare(topicId, offset, nowMs), evict);
         if (evict) {
             owner.evict();
         }
     }
 
+    /**
+     * Begins a checkpoint of restored rows, and returns its write for another thread. Meanwhile {@link #restore} goes on, and reads and other
+     * writes wait. A table that is in use writes its checkpoint at once, and returns null.
+     */
+    public @Nullable Runnable detachCheckpoint(Uuid topicId, long offset, long nowMs) {
+        Checkpoint checkpoint = prepare(topicId, offset, nowMs);
+        synchronized (this) {
+            if (isInUse()) {
+                write(checkpoint, false);
+                return null;
+            }
+            awaitDetached();
+            detached = new DetachedWrite(storage, restored, floor, checkpoint);
+            restored = new PackedRows();
+            return detached;
+        }
+    }
+
+    /** Returns the heap of the restored rows that no checkpoint has taken. */
+    public synchronized long restoredBytes() {
+        return restored.heapBytes();
+    }
+
+    /** Returns whether a detached checkpoint has yet to end. */
+    public synchronized boolean isWriting() {
+        return detached != null && !detached.hasEnded();
+    }
+
+    /** Waits for a detached checkpoint. If that has failed, this and each later use of the table throws its exception. */
+    public synchronized void awaitDetached() {
+        if (detached != null) {
+            detached.await();
+            detached = null;
+        }
+    }
+
+    private boolean isInUse() {
+        return !slots.isEmpty() || sorted != null;
+    }
+
+    private Checkpoint prepare(Uuid topicId, long offset, long nowMs) {
+        return new Checkpoint(owner.layout(), topicId, offset, nowMs, owner.prepareCheckpoint());
+    }
+
     private synchronized void write(Checkpoint checkpoint, boolean evict) {
+        awaitDetached();
         PackedRows rows = restored;
         restored = new PackedRows();
         for (Slot slot : changed) {

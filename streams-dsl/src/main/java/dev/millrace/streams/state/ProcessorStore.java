@@ -69,7 +69,7 @@ public final class ProcessorStore implements KeyValueStore<Object, Object>, Rest
 
     @Override
     public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
-        records.forEach(record -> table.put(record.key(), record.value()));
+        records.forEach(record -> table.restore(record.key(), record.value()));
     }
 
     /** Sends the combined changes to the changelog. */

@@ -165,14 +165,11 @@ public final class SegmentedStore implements RestorableStore {
     @Override
     public void restore(List<ConsumerRecord<byte[], byte[]>> records) {
         for (ConsumerRecord<byte[], byte[]> record : records) {
-            byte[] key = layout.withoutSuffix(record.key(), 0);
-            long timeMs = layout.timeMs(record.key());
-            long qualifier = layout.qualifier(record.key());
-            if (record.value() == null) {
-                table.remove(key, timeMs, qualifier);
-            } else {
-                table.put(new TimedRow(key, timeMs, qualifier, TimedRow.content(record.timestamp(), record.value())));
-            }
+            table.restore(
+                    layout.withoutSuffix(record.key(), 0),
+                    layout.timeMs(record.key()),
+                    layout.qualifier(record.key()),
+                    record.value() == null ? null : TimedRow.content(record.timestamp(), record.value()));
         }
     }
 

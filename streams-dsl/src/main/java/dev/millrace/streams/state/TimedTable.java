@@ -53,23 +53,41 @@ final class TimedTable implements TableOwner {
 
     /** Returns false, and writes nothing, if the row's segment has expired. */
     boolean put(TimedRow row) {
-        if (!segments.add(row.timeMs())) {
+        if (!admit(row.timeMs(), row.qualifier())) {
             return false;
         }
-        int sequence = (int) row.qualifier();
-        if (lastSequence == NO_SEQUENCE || ((sequence - lastSequence) & Integer.MAX_VALUE) <= Integer.MAX_VALUE / 2) {
-            lastSequence = sequence;
-        }
-        write(row.key(), row.timeMs(), row.qualifier(), row.content());
+        write(row.key(), row.timeMs(), row.qualifier(), row.content(), ByteTable::put);
         return true;
     }
 
     void remove(byte[] key, long timeMs, long qualifier) {
-        write(key, timeMs, qualifier, null);
+        write(key, timeMs, qualifier, null, ByteTable::put);
     }
 
-    private void write(byte[] key, long timeMs, long qualifier, byte @Nullable [] content) {
-        table.put(rowKey(key, timeMs, qualifier), content);
+    /** Applies a record of the changelog. Null removes the row. */
+    void restore(byte[] key, long timeMs, long qualifier, byte @Nullable [] content) {
+        if (content == null || admit(timeMs, qualifier)) {
+            write(key, timeMs, qualifier, content, ByteTable::restore);
+        }
+    }
+
+    private boolean admit(long timeMs, long qualifier) {
+        if (!segments.add(timeMs)) {
+            return false;
+        }
+        int sequence = (int) qualifier;
+        if (lastSequence == NO_SEQUENCE || ((sequence - lastSequence) & Integer.MAX_VALUE) <= Integer.MAX_VALUE / 2) {
+            lastSequence = sequence;
+        }
+        return true;
+    }
+
+    private interface Write {
+        void apply(ByteTable table, byte[] key, byte @Nullable [] value);
+    }
+
+    private void write(byte[] key, long timeMs, long qualifier, byte @Nullable [] content, Write write) {
+        write.apply(table, rowKey(key, timeMs, qualifier), content);
         if (indexed) {
             ByteBuffer entry = SegmentLayout.inSegment(
                             segments.of(timeMs), INDEX_HEAD_BYTES + key.length + layout.suffixBytes())
@@ -77,7 +95,7 @@ final class TimedTable implements TableOwner {
                     .putLong(timeMs)
                     .putLong(layout == SegmentLayout.SESSIONS ? qualifier : 0)
                     .put(key);
-            table.put(layout.putSuffix(entry, timeMs, qualifier), content == null ? null : NO_VALUE);
+            write.apply(table, layout.putSuffix(entry, timeMs, qualifier), content == null ? null : NO_VALUE);
         }
     }
 

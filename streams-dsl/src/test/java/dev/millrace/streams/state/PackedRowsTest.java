@@ -3,6 +3,7 @@ package dev.millrace.streams.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -23,16 +24,19 @@ class PackedRowsTest {
         for (int seed = 0; seed < 100; seed++) {
             var random = new Random(seed);
             var rows = new PackedRows();
+            var added = new ArrayList<Row>();
             var expected = new TreeMap<byte[], Row>(Arrays::compareUnsigned);
             for (int left = random.nextInt(600); left > 0; left--) {
                 var row = new Row(
                         key(random),
                         random.nextInt(5) == 0 ? null : Integer.toString(left).getBytes(StandardCharsets.UTF_8));
                 rows.add(row.key(), row.value());
+                added.add(row);
                 expected.put(row.key(), row);
             }
             byte[] floor = random.nextBoolean() ? new byte[0] : key(random);
 
+            assertThat(text(rows.unsorted())).as("seed %d", seed).isEqualTo(text(added));
             assertThat(text(rows.sorted(floor)))
                     .as("seed %d", seed)
                     .isEqualTo(text(expected.tailMap(floor).values()));
@@ -42,8 +46,8 @@ class PackedRowsTest {
     @Test
     void equal_keys_may_be_longer_than_a_page() {
         var rows = new PackedRows();
-        rows.add(new byte[1_000_000], new byte[] {1});
-        rows.add(new byte[1_000_000], new byte[] {2});
+        rows.add(new byte[1_100_000], new byte[] {1});
+        rows.add(new byte[1_100_000], new byte[] {2});
 
         assertThat(rows.sorted(new byte[0]))
                 .singleElement()

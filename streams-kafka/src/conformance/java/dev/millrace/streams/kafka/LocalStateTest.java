@@ -97,6 +97,22 @@ class LocalStateTest extends ApplicationFixture {
     }
 
     @Test
+    void is_restored_in_several_checkpoints_when_it_exceeds_the_memory(@TempDir Path elsewhere) {
+        String[] keys = IntStream.range(0, 3000).mapToObj(key -> key + "=").toArray(String[]::new);
+        run(3000, keys);
+        run(6000, keys);
+        config.putAll(Map.of(
+                "state.dir", elsewhere.toString(),
+                "state.memory.max.bytes", 65_536,
+                "restore.consumer.max.poll.records", 100));
+
+        assertThat(run(9000, keys)).isEqualTo(6000);
+        assertThat(cluster.read(out, 9000))
+                .filteredOn(result -> result.endsWith("=3"))
+                .hasSize(3000);
+    }
+
+    @Test
     void of_an_input_topic_continues_at_the_committed_offset() {
         config.putAll(Map.of("topology.optimization", "all", "processing.guarantee", "at_least_once"));
         Consumer<StreamsBuilder> job =

@@ -73,7 +73,7 @@ final class SegmentedTableStore extends TableStore implements SegmentedBytesStor
         for (ConsumerRecord<byte[], byte[]> record : records) {
             byte[] row = admit(record.key());
             if (row != null) {
-                table().put(row, record.value());
+                table().restore(row, record.value());
             }
         }
         continueSequence.accept(lastSequence);
