@@ -31,7 +31,7 @@ final class Deduplication<K, V> {
         }
         this.stream = stream;
         this.graph = stream.graph;
-        this.name = grouped.name() != null ? grouped.name() : graph.nextName("KSTREAM-DEDUPLICATE-");
+        this.name = graph.names.or(grouped.name(), "KSTREAM-DEDUPLICATE-");
         this.withinMs = (within.compareTo(WITHIN_MAX) < 0 ? within : WITHIN_MAX).toMillis();
         this.keys = Options.or(grouped.keySerde(), stream.keySerde);
         this.values = Options.or(grouped.valueSerde(), stream.valueSerde);

@@ -44,10 +44,10 @@ record ForeignKeyJoin<K>(
             @Nullable TableJoined<K, ?> joined,
             Materialized<K, VR> materialized) {
         TopologyGraph graph = left.graph();
-        String numbered = graph.nextName("KTABLE-FK-JOIN-");
+        String numbered = graph.names.next("KTABLE-FK-JOIN-");
         String name = joined != null ? joined.name() : numbered;
-        graph.skipNames(OTHER_NAMES);
-        String storeName = graph.storeNameOf(materialized, "KTABLE-FK-JOIN-OUTPUT-");
+        graph.names.skip(OTHER_NAMES);
+        String storeName = graph.names.ofStore(materialized, "KTABLE-FK-JOIN-OUTPUT-");
 
         // A window may close while its messages are on their way, so its rows are copied to a store that keeps them.
         TableStage<K, ?> rows = TableKeys.areWindowed(left.node())

@@ -28,10 +28,9 @@ record GlobalTableStage<K, V>(
 
     static <K, V> GlobalTableStage<K, V> add(
             TopologyGraph graph, String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
-        String storeName =
-                materialized.storeName() != null ? materialized.storeName() : graph.nextStoreName(topic + "-");
-        String sourceName = consumed.name() != null ? consumed.name() + "-source" : graph.nextName("KSTREAM-SOURCE-");
-        String name = consumed.name() != null ? consumed.name() : graph.nextName("KTABLE-SOURCE-");
+        String storeName = graph.names.ofStore(materialized, topic + "-");
+        String sourceName = consumed.name() != null ? consumed.name() + "-source" : graph.names.next("KSTREAM-SOURCE-");
+        String name = graph.names.or(consumed.name(), "KTABLE-SOURCE-");
         Serde<K> keys = Options.or(consumed.keySerde(), materialized.keySerde());
         Serde<V> values = Options.or(consumed.valueSerde(), materialized.valueSerde());
         PlanNode source = graph.add(sourceName, new Step.Source(List.of(topic), keys, values, ANY_TIME));

@@ -22,14 +22,13 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.plan.Windowing;
 import java.util.function.Function;
-import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the aggregates of a grouped stream. */
 final class GroupedStage<K, V> implements KGroupedStream<K, V> {
 
-    private static final String AGGREGATE = "KSTREAM-AGGREGATE-";
-    private static final String REDUCE = "KSTREAM-REDUCE-";
+    static final String AGGREGATE = "KSTREAM-AGGREGATE-";
+    static final String REDUCE = "KSTREAM-REDUCE-";
 
     final TopologyGraph graph;
     final Grouped<K, V> grouped;
@@ -92,14 +91,13 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
             return Materialized.with(null, CountSerde.INSTANCE);
         }
         if (materialized.storeName() == null) {
-            graph.nextStoreName(AGGREGATE);
+            graph.names.skip(1);
         }
-        return materialized.valueSerde() != null ? materialized : materialized.withValueSerde(CountSerde.INSTANCE);
+        return Options.withSerdes(materialized, null, CountSerde.INSTANCE);
     }
 
     Materialized<K, V> reduced(Materialized<K, V> materialized) {
-        Serde<V> values = grouped.valueSerde();
-        return materialized.valueSerde() != null || values == null ? materialized : materialized.withValueSerde(values);
+        return Options.withSerdes(materialized, null, grouped.valueSerde());
     }
 
     private <A> KTable<K, A> table(Aggregation<A> aggregation, Folding folding) {
@@ -120,11 +118,10 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
         private final @Nullable TimeWindows windows;
 
         Aggregation(Materialized<K, A> given, String prefix, @Nullable Named named, @Nullable TimeWindows windows) {
-            Serde<K> keys = grouped.keySerde();
-            this.materialized = given.keySerde() != null || keys == null ? given : given.withKeySerde(keys);
+            this.materialized = Options.withSerdes(given, grouped.keySerde(), null);
             this.windows = windows;
-            this.storeName = given.storeName() != null ? given.storeName() : graph.nextStoreName(prefix);
-            this.name = graph.nameOr(named, prefix);
+            this.storeName = graph.names.ofStore(given, prefix);
+            this.name = graph.names.or(named, prefix);
         }
 
         PlanNode add(Function<StoreSpec, Step> step) {
@@ -135,7 +132,7 @@ final class GroupedStage<K, V> implements KGroupedStream<K, V> {
         private PlanNode repartitioned() {
             String groupName = grouped.name();
             if (groupName != null && namedRepartition != null) {
-                graph.skipRepartitionNames();
+                graph.names.skipRepartition();
                 return namedRepartition;
             }
             String prefix = groupName != null ? groupName : storeName;

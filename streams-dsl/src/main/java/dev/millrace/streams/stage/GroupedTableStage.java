@@ -41,7 +41,7 @@ final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
         this.table = table.node();
         this.selector = Erased.mapper(selector);
         this.grouped = grouped;
-        String numbered = graph.nextName("KTABLE-SELECT-");
+        String numbered = graph.names.next("KTABLE-SELECT-");
         this.selectName = grouped.name() != null ? grouped.name() : numbered;
     }
 
@@ -83,9 +83,9 @@ final class GroupedTableStage<K, V> implements KGroupedTable<K, V> {
             Folding adder,
             Folding subtractor) {
         Materialized<K, A> kept = Options.withSerdes(materialized, grouped.keySerde(), valueSerde);
-        String storeName = graph.storeNameOf(kept, AGGREGATE);
-        graph.skipNames(2); // Sink and source are named after their topic.
-        String name = graph.numberedNameOr(named, prefix);
+        String storeName = graph.names.ofStore(kept, AGGREGATE);
+        graph.names.skip(2); // Sink and source are named after their topic.
+        String name = graph.names.numberedOr(named, prefix);
         if (regrouping == null || grouped.name() == null) {
             regrouping = regroup(grouped.name() != null ? grouped.name() : storeName);
         }

@@ -26,7 +26,7 @@ final class Processors {
             ProcessorSupplier<?, ?, ?, ?> supplier,
             @Nullable Named named,
             StoreDeclaration[] stores) {
-        String name = stream.graph.nameOr(named, "KSTREAM-PROCESSOR-");
+        String name = stream.graph.names.or(named, "KSTREAM-PROCESSOR-");
         requireNewInstances(name, supplier::get);
         return new StreamStage<>(stream.graph, add(stream, name, supplier, stores), null, null, true);
     }
@@ -36,7 +36,7 @@ final class Processors {
             FixedKeyProcessorSupplier<?, ?, ?> supplier,
             @Nullable Named named,
             StoreDeclaration[] stores) {
-        String name = stream.graph.nameOr(named, "KSTREAM-PROCESSVALUES-");
+        String name = stream.graph.names.or(named, "KSTREAM-PROCESSVALUES-");
         requireNewInstances(name, supplier::get);
         PlanNode node = add(stream, name, adapted(supplier), stores);
         return new StreamStage<>(stream.graph, node, stream.keySerde, null, stream.keyChanged);

@@ -29,7 +29,7 @@ final class SplitStage<K, V> implements BranchedKStream<K, V> {
     SplitStage(StreamStage<K, V> stream, @Nullable Named named) {
         this.stream = stream;
         this.split =
-                stream.graph.add(stream.graph.nameOr(named, PREFIX), new StreamStep.Split(predicates), stream.node);
+                stream.graph.add(stream.graph.names.or(named, PREFIX), new StreamStep.Split(predicates), stream.node);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class SplitStage<K, V> implements BranchedKStream<K, V> {
         }
         TopologyGraph graph = stream.graph;
         String name = split.name() + Options.or(branched.name(), Integer.toString(position));
-        graph.nextName(PREFIX); // Kafka Streams uses up a number for each branch.
+        graph.names.skip(1); // Kafka Streams uses up a number for each branch.
         PlanNode node = graph.add(name, new StreamStep.PassThrough(), split);
         predicates.add(predicate);
         KStream<K, V> result = branched.chain()

@@ -97,7 +97,7 @@ class StreamStage<K, V> implements KStream<K, V> {
     public <VR> KStream<K, VR> mapAsync(
             ValueMapperWithKey<? super K, ? super V, ? extends CompletionStage<? extends VR>> mapper,
             AsyncOptions options) {
-        String name = options.name() != null ? options.name() : graph.nextName("KSTREAM-MAPASYNC-");
+        String name = graph.names.or(options.name(), "KSTREAM-MAPASYNC-");
         PlanNode added = graph.add(name, new StreamStep.MapAsync(Erased.valueMapper(mapper), options), node);
         return new StreamStage<>(graph, added, keySerde, null, keyChanged);
     }
@@ -123,7 +123,7 @@ class StreamStage<K, V> implements KStream<K, V> {
         if (!(other instanceof StreamStage<K, V> that) || that.graph != graph) {
             throw new TopologyException("Streams can be merged only within one StreamsBuilder.");
         }
-        String name = graph.nameOr(named, "KSTREAM-MERGE-");
+        String name = graph.names.or(named, "KSTREAM-MERGE-");
         PlanNode merged = graph.add(name, new StreamStep.PassThrough(), node, that.node);
         boolean partitionedAlike = hasWindowsApart() == that.hasWindowsApart()
                 && !TableKeys.differ(TableKeys.partitioningSerde(node), TableKeys.partitioningSerde(that.node));
@@ -147,17 +147,17 @@ class StreamStage<K, V> implements KStream<K, V> {
 
     @Override
     public void to(String topic, Produced<K, V> produced) {
-        String name = produced.name() != null ? produced.name() : graph.nextName("KSTREAM-SINK-");
-        Serde<?> keys = produced.keySerde() != null ? produced.keySerde() : keySerde;
-        Serde<?> values = produced.valueSerde() != null ? produced.valueSerde() : valueSerde;
+        String name = graph.names.or(produced.name(), "KSTREAM-SINK-");
+        Serde<?> keys = Options.or(produced.keySerde(), keySerde);
+        Serde<?> values = Options.or(produced.valueSerde(), valueSerde);
         graph.add(name, new Step.Sink(topic, keys, values), node);
     }
 
     @Override
     public KStream<K, V> repartition(Repartitioned<K, V> repartitioned) {
-        String prefix = repartitioned.name() != null ? repartitioned.name() : graph.nextName("KSTREAM-REPARTITION-");
-        Serde<K> keys = repartitioned.keySerde() != null ? repartitioned.keySerde() : keySerde;
-        Serde<V> values = repartitioned.valueSerde() != null ? repartitioned.valueSerde() : valueSerde;
+        String prefix = graph.names.or(repartitioned.name(), "KSTREAM-REPARTITION-");
+        Serde<K> keys = Options.or(repartitioned.keySerde(), keySerde);
+        Serde<V> values = Options.or(repartitioned.valueSerde(), valueSerde);
         PlanNode source = graph.repartition(node, new Repartition(prefix, keys, values, repartitioned.partitions()));
         graph.markExplicit(source);
         return new StreamStage<>(graph, source, keys, values, false);
@@ -166,23 +166,23 @@ class StreamStage<K, V> implements KStream<K, V> {
     @Override
     public <KR> KGroupedStream<KR, V> groupBy(
             KeyValueMapper<? super K, ? super V, KR> keySelector, Grouped<KR, V> grouped) {
-        String name = grouped.name() != null ? grouped.name() : graph.nextName("KSTREAM-KEY-SELECT-");
+        String name = graph.names.or(grouped.name(), "KSTREAM-KEY-SELECT-");
         PlanNode selected = graph.add(name, new StreamStep.SelectKey(Erased.mapper(keySelector)), node);
-        Serde<V> values = grouped.valueSerde() != null ? grouped.valueSerde() : valueSerde;
+        Serde<V> values = Options.or(grouped.valueSerde(), valueSerde);
         return new GroupedStage<>(graph, selected, new Grouped<>(grouped.name(), grouped.keySerde(), values), true);
     }
 
     @Override
     public KGroupedStream<K, V> groupByKey(Grouped<K, V> grouped) {
-        Serde<K> keys = grouped.keySerde() != null ? grouped.keySerde() : keySerde;
-        Serde<V> values = grouped.valueSerde() != null ? grouped.valueSerde() : valueSerde;
+        Serde<K> keys = Options.or(grouped.keySerde(), keySerde);
+        Serde<V> values = Options.or(grouped.valueSerde(), valueSerde);
         return new GroupedStage<>(graph, node, new Grouped<>(grouped.name(), keys, values), keyChanged);
     }
 
     @Override
     public KTable<K, V> toTable(@Nullable Named named, Materialized<K, V> materialized) {
-        String name = graph.nameOr(named, TO_TABLE);
-        String storeName = materialized.storeName() != null ? materialized.storeName() : graph.nextStoreName(TO_TABLE);
+        String name = graph.names.or(named, TO_TABLE);
+        String storeName = graph.names.ofStore(materialized, TO_TABLE);
         Materialized<K, V> kept = Options.withSerdes(materialized, keySerde, valueSerde);
         PlanNode parent = keyChanged
                 ? graph.repartition(node, new Repartition(name, kept.keySerde(), kept.valueSerde(), null))
@@ -284,7 +284,7 @@ class StreamStage<K, V> implements KStream<K, V> {
     }
 
     private PlanNode add(String prefix, @Nullable Named named, Step step) {
-        return graph.add(graph.nameOr(named, prefix), step, node);
+        return graph.add(graph.names.or(named, prefix), step, node);
     }
 
     private KStream<K, V> sameTypes(String prefix, @Nullable Named named, Step step) {

@@ -56,9 +56,9 @@ final class StreamStreamJoin<K, V, VO, VR> extends StreamStage<K, VR> implements
             inputs.forEach(graph::keepNullKeysAbove);
         }
         // Kafka Streams has five operators, and numbers the two that join even if they have names.
-        graph.skipNames(given.name() == null ? 2 : 0);
-        String numbered = graph.nextName("KSTREAM-WINDOWJOIN-");
-        graph.skipNames(given.name() == null ? 2 : 1);
+        graph.names.skip(given.name() == null ? 2 : 0);
+        String numbered = graph.names.next("KSTREAM-WINDOWJOIN-");
+        graph.names.skip(given.name() == null ? 2 : 1);
         String stores = requireNonNullElse(given.storeName(), numbered);
         var step = new JoinStep.WithStream(
                 Erased.joiner(joiner),

@@ -47,7 +47,7 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
                 || windowsApart != TableKeys.areWindowed(table.node())
                 || TableKeys.differ(TableKeys.partitioningSerde(input), tableKeys)) {
             // The bytes of a key decide its partition, so they have to be the table's.
-            Serde<?> partitioning = joined.keySerde() != null ? joined.keySerde() : tableKeys;
+            Serde<?> partitioning = Options.or(joined.keySerde(), tableKeys);
             keys = Options.or(joined.keySerde(), Options.or(table.keySerde(), keys));
             String prefix = joined.name() != null ? joined.name() : input.name();
             input = graph.repartitionForJoin(input, new Repartition(prefix, partitioning, values, null));
@@ -55,8 +55,7 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         if (left) {
             graph.keepNullKeysAbove(input);
         }
-        String name =
-                joined.name() != null ? joined.name() : graph.nextName(left ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
+        String name = graph.names.or(joined.name(), left ? "KSTREAM-LEFTJOIN-" : "KSTREAM-JOIN-");
         PlanNode join = graph.add(name, new JoinStep.WithTable(table.node(), Erased.joiner(joiner), left), input);
         return new StreamTableJoin<>(graph, join, keys, values, false);
     }
@@ -76,7 +75,7 @@ final class StreamTableJoin<K, V, VR> extends StreamStage<K, VR> implements Join
         var step = new JoinStep.WithGlobalTable(
                 GlobalTableStage.nodeOf(table, graph), Erased.mapper(keySelector), Erased.joiner(joiner), left);
         // Kafka Streams gives an inner join this name too.
-        PlanNode join = graph.add(graph.nameOr(named, "KSTREAM-LEFTJOIN-"), step, stream.node);
+        PlanNode join = graph.add(graph.names.or(named, "KSTREAM-LEFTJOIN-"), step, stream.node);
         return new StreamTableJoin<>(graph, join, stream.keySerde, stream.valueSerde, stream.keyChanged);
     }
 

@@ -29,9 +29,9 @@ final class Suppression {
 
     static <K, V> KTable<K, V> add(TableStage<K, V> table, Suppressed<?> suppressed) {
         TopologyGraph graph = table.graph();
-        String name = suppressed.name() != null ? suppressed.name() : graph.nextName(PREFIX);
+        String name = graph.names.or(suppressed.name(), PREFIX);
         // The changelog has other records than that of Kafka Streams, and so another name.
-        String storeName = suppressed.name() != null ? name + "-buffer" : graph.nextName(PREFIX + "BUFFER-");
+        String storeName = suppressed.name() != null ? name + "-buffer" : graph.names.next(PREFIX + "BUFFER-");
         Suppressed.BufferConfig buffer = suppressed.buffer();
         var store = new StoreSpec(
                 storeName, table.keySerde(), table.valueSerde(), null, buffer.logged(), buffer.topicConfig(), false);

@@ -26,9 +26,9 @@ final class TableJoin {
         TableStage<K, ?> left = table.partitionedByKey(other.keySerde(), TableKeys.areWindowed(other.node()));
         TableStage<K, ?> right = other.partitionedByKey(left.keySerde(), TableKeys.areWindowed(left.node()));
         TopologyGraph graph = left.graph();
-        String storeName = materialized == null ? null : graph.storeNameOf(materialized, MERGE);
-        String name = graph.numberedNameOr(named, MERGE);
-        graph.skipNames(2); // Kafka Streams has an operator for each side.
+        String storeName = materialized == null ? null : graph.names.ofStore(materialized, MERGE);
+        String name = graph.names.numberedOr(named, MERGE);
+        graph.names.skip(2); // Kafka Streams has an operator for each side.
         boolean sharedOrigin =
                 !Collections.disjoint(left.node().lineage(), right.node().lineage());
         var step = new TableStep.Join(Erased.joiner(joiner), type, sharedOrigin);

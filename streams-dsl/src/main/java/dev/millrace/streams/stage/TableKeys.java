@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** Tells how the keys of a table are stored, and how they decide the partitions of its rows. */
+/** Determines how the keys of a table are stored, and how they decide the partitions of its rows. */
 final class TableKeys {
 
     private TableKeys() {}

@@ -192,7 +192,7 @@ record TableStage<K, V>(
         if (isPartitionedByKey() && (windowsApart || !TableKeys.areWindowed(node))) {
             return this;
         }
-        String name = graph.nextName("KTABLE-BY-KEY-");
+        String name = graph.names.next("KTABLE-BY-KEY-");
         PlanNode source = graph.repartition(node, new Repartition(name, keys, valueSerde, null));
         return stored(graph, source, name, name, Materialized.with(keys, valueSerde));
     }
@@ -216,7 +216,7 @@ record TableStage<K, V>(
         if (materialized == null) {
             return new TableStage<>(graph, add(prefix, named, step), keySerde, values, null);
         }
-        String storeName = graph.storeNameOf(materialized, prefix);
+        String storeName = graph.names.ofStore(materialized, prefix);
         Materialized<K, VR> kept = Options.withSerdes(materialized, keySerde, values);
         var table = new TableStage<>(graph, add(prefix, named, step), kept.keySerde(), kept.valueSerde(), null);
         return kept.storeName() == null ? table : table.materialize(storeName, kept, step instanceof TableStep.Filter);
@@ -231,6 +231,6 @@ record TableStage<K, V>(
     }
 
     private PlanNode add(String prefix, @Nullable Named named, Step step) {
-        return graph.add(graph.nameOr(named, prefix), step, node);
+        return graph.add(graph.names.or(named, prefix), step, node);
     }
 }

@@ -41,7 +41,7 @@ final class TopN {
             throw new TopologyException("The size of a topN is " + size + ": set it to 1 to " + SIZE_MAX + ".");
         }
         TopologyGraph graph = table.graph();
-        String name = grouped.name() != null ? grouped.name() : graph.nextName("KTABLE-TOPN-");
+        String name = graph.names.or(grouped.name(), "KTABLE-TOPN-");
         Serde<V> values = Options.or(grouped.valueSerde(), table.valueSerde());
         var ranking = new Ranking(
                 size,

@@ -8,7 +8,6 @@ import dev.millrace.streams.kstream.GlobalKTable;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Materialized;
-import dev.millrace.streams.kstream.Named;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RepartitionTopic;
 import dev.millrace.streams.plan.Side;
@@ -25,17 +24,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The topology while the program builds it: nodes in program order. Names are numbered exactly as in Kafka Streams,
- * including unused numbers, so that a ported application finds its repartition and changelog topics.
- */
+/** The topology while the program builds it: its nodes in program order, and its repartition topics. */
 public final class TopologyGraph {
 
     static final String REPARTITION_SUFFIX = "-repartition";
     private static final String SOURCE_PREFIX = "KSTREAM-SOURCE-";
+
+    final NodeNames names = new NodeNames();
 
     private final List<PlanNode> nodes = new ArrayList<>();
     private final Map<String, PlanNode> byName = new LinkedHashMap<>();
@@ -46,20 +45,18 @@ public final class TopologyGraph {
     /** The repartition topics by the nodes that read them. */
     private final Map<PlanNode, Repartitioning> repartitioned = new LinkedHashMap<>();
 
-    private int nextNumber;
-
     /** Starts a stream from external topics. */
     public <K, V> KStream<K, V> stream(List<String> topics, Consumed<K, V> consumed) {
-        String name = consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX);
+        String name = names.or(consumed.name(), SOURCE_PREFIX);
         PlanNode source = sourceOf(topics, name, consumed);
         return new StreamStage<>(this, source, consumed.keySerde(), consumed.valueSerde(), false);
     }
 
     /** Starts a table from an external topic. */
     public <K, V> KTable<K, V> table(String topic, Consumed<K, V> consumed, Materialized<K, V> materialized) {
-        String storeName = storeNameOf(materialized, topic + "-");
-        String sourceName = consumed.name() != null ? consumed.name() + "-source" : nextName(SOURCE_PREFIX);
-        String name = consumed.name() != null ? consumed.name() : nextName("KTABLE-SOURCE-");
+        String storeName = names.ofStore(materialized, topic + "-");
+        String sourceName = consumed.name() != null ? consumed.name() + "-source" : names.next(SOURCE_PREFIX);
+        String name = names.or(consumed.name(), "KTABLE-SOURCE-");
         var read = new Consumed<>(
                 Options.or(consumed.keySerde(), materialized.keySerde()),
                 Options.or(consumed.valueSerde(), materialized.valueSerde()),
@@ -84,7 +81,7 @@ public final class TopologyGraph {
 
     /** Returns the source of a topic that is read as classes. */
     PlanNode typedSource(List<String> topics, Consumed<?, ?> consumed) {
-        return sourceOf(topics, consumed.name() != null ? consumed.name() : nextName(SOURCE_PREFIX), consumed);
+        return sourceOf(topics, names.or(consumed.name(), SOURCE_PREFIX), consumed);
     }
 
     private <K, V> PlanNode sourceOf(List<String> topics, String name, Consumed<K, V> consumed) {
@@ -140,39 +137,6 @@ public final class TopologyGraph {
         return stores.get(store);
     }
 
-    String nextName(String prefix) {
-        String number = Integer.toString(nextNumber++);
-        return prefix + "0".repeat(10 - number.length()) + number;
-    }
-
-    String nameOr(@Nullable Named named, String prefix) {
-        return named != null ? named.name() : nextName(prefix);
-    }
-
-    /** Returns the given name, and uses up a number in any case. */
-    String numberedNameOr(@Nullable Named named, String prefix) {
-        String numbered = nextName(prefix);
-        return named != null ? named.name() : numbered;
-    }
-
-    /** Uses up the numbers of operators that only Kafka Streams has. */
-    void skipNames(int count) {
-        nextNumber += count;
-    }
-
-    String storeNameOf(Materialized<?, ?> materialized, String prefix) {
-        return materialized.storeName() != null ? materialized.storeName() : nextStoreName(prefix);
-    }
-
-    String nextStoreName(String prefix) {
-        return nextName(prefix + "STATE-STORE-");
-    }
-
-    /** Uses up the numbers of a repartition topic when an existing one is shared. */
-    void skipRepartitionNames() {
-        nextNumber += 3;
-    }
-
     /**
      * Ends a sub-topology with a repartition topic and starts the next one. Returns the first node of the new sub-topology.
      */
@@ -180,9 +144,9 @@ public final class TopologyGraph {
         String topic = repartition.prefix().endsWith(REPARTITION_SUFFIX)
                 ? repartition.prefix()
                 : repartition.prefix() + REPARTITION_SUFFIX;
-        String sinkName = nextName("KSTREAM-SINK-");
-        String filterName = nextName("KSTREAM-FILTER-");
-        String sourceName = nextName(SOURCE_PREFIX);
+        String sinkName = names.next("KSTREAM-SINK-");
+        String filterName = names.next("KSTREAM-FILTER-");
+        String sourceName = names.next(SOURCE_PREFIX);
         boolean numbered = repartition.prefix().matches("KSTREAM.*-[0-9]{10}");
         if (!numbered) {
             sinkName = topic + "-sink";
@@ -226,7 +190,7 @@ public final class TopologyGraph {
             if (each.getValue().parent().equals(parent)) {
                 Repartition existing = each.getValue().options();
                 if (existing.equals(repartition)) {
-                    skipRepartitionNames();
+                    names.skipRepartition();
                     return each.getKey();
                 }
                 nameTaken |= existing.prefix().equals(repartition.prefix());
@@ -234,22 +198,20 @@ public final class TopologyGraph {
         }
         // The topic of a join without a name is named after its input, which other joins may have too.
         boolean needsName = nameTaken && repartition.prefix().equals(parent.name());
-        PlanNode source =
-                repartition(parent, needsName ? repartition.withPrefix(nextName("KSTREAM-REPARTITION-")) : repartition);
-        keepNullKeys(requireNonNull(repartitioned.get(source)));
+        PlanNode source = repartition(
+                parent, needsName ? repartition.withPrefix(names.next("KSTREAM-REPARTITION-")) : repartition);
+        changeTopic(source, RepartitionTopic::withNullKeys);
         return source;
     }
 
-    /** Has tasks read a repartition topic, given by its source, before their other inputs. */
+    /** Marks a repartition topic, given by its source, to be read before the other inputs of its tasks. */
     void readFirst(PlanNode source) {
-        repartitionTopics.computeIfPresent(
-                requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.withReadFirst());
+        changeTopic(source, RepartitionTopic::withReadFirst);
     }
 
     /** Marks a repartition topic, given by its source, as one that the program has asked for. */
     void markExplicit(PlanNode source) {
-        repartitionTopics.computeIfPresent(
-                requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> topic.asExplicit());
+        changeTopic(source, RepartitionTopic::asExplicit);
     }
 
     /** Returns the node whose records a source reads from a repartition topic; null for any other node. */
@@ -269,15 +231,16 @@ public final class TopologyGraph {
                 open.addAll(next.parents());
                 Repartitioning above = repartitioned.get(next);
                 if (above != null) {
-                    keepNullKeys(above);
+                    changeTopic(next, RepartitionTopic::withNullKeys);
                     open.add(above.parent());
                 }
             }
         }
     }
 
-    private void keepNullKeys(Repartitioning repartitioning) {
-        repartitionTopics.computeIfPresent(repartitioning.topic(), (name, topic) -> topic.withNullKeys());
+    private void changeTopic(PlanNode source, UnaryOperator<RepartitionTopic> change) {
+        repartitionTopics.computeIfPresent(
+                requireNonNull(repartitioned.get(source)).topic(), (name, topic) -> change.apply(topic));
     }
 
     /** Starts a stream of the records that an operator can't use. */

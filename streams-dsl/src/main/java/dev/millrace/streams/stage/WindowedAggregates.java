@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Builds the aggregates of a windowed grouping, of any kind of windows. */
 abstract class WindowedAggregates<K, V> implements WindowedKStream<K, V> {
 
-    private static final String AGGREGATE = "KSTREAM-AGGREGATE-";
-
     private final GroupedStage<K, V> group;
     private final Windowing windowing;
     private final List<Consumer<KStream<K, V>>> lateReaders = new ArrayList<>();
@@ -62,13 +60,13 @@ abstract class WindowedAggregates<K, V> implements WindowedKStream<K, V> {
         Materialized<K, Long> counted = windowing instanceof Windowing.Sliding && materialized != null
                 ? Options.withSerdes(materialized, null, CountSerde.INSTANCE)
                 : group.counted(materialized);
-        return table(counted, AGGREGATE, named, new Folding.Counting(), null);
+        return table(counted, GroupedStage.AGGREGATE, named, new Folding.Counting(), null);
     }
 
     @Override
     public final KTable<Windowed<K>, V> reduce(
             Reducer<V> reducer, @Nullable Named named, Materialized<K, V> materialized) {
-        return table(group.reduced(materialized), "KSTREAM-REDUCE-", named, Erased.reducing(reducer), null);
+        return table(group.reduced(materialized), GroupedStage.REDUCE, named, Erased.reducing(reducer), null);
     }
 
     final <A> KTable<Windowed<K>, A> aggregated(
@@ -76,7 +74,7 @@ abstract class WindowedAggregates<K, V> implements WindowedKStream<K, V> {
             @Nullable Merger<Object, Object> merger,
             @Nullable Named named,
             Materialized<K, A> materialized) {
-        return table(materialized, AGGREGATE, named, folding, merger);
+        return table(materialized, GroupedStage.AGGREGATE, named, folding, merger);
     }
 
     private <A> KTable<Windowed<K>, A> table(
