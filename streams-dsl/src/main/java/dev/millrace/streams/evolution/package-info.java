@@ -1,4 +1,4 @@
-/** Tells which stores of a changed topology continue those of the last one. */
+/** Decides which stores of a changed topology continue those of the last one. */
 @Deterministic
 package dev.millrace.streams.evolution;
 

@@ -20,7 +20,7 @@ public abstract class TableOperator extends Operator {
     }
 
     /**
-     * Has each change carry the old value, and returns whether it will.
+     * Requests the old value with each change, and returns whether the changes will have it.
      *
      * @param required false for an operator that only saves needless deletions with them
      */
@@ -77,7 +77,7 @@ public abstract class TableOperator extends Operator {
         };
     }
 
-    /** Has each change carry the old value, without an effect on which changes are sent. */
+    /** Adds the old value to each change, without an effect on which changes are sent. */
     protected void keepOldValues() {
         sendOldValues(true);
     }

@@ -7,6 +7,6 @@ package dev.millrace.streams.plan;
  */
 public record BackfillMark(StoreSpec store, int version) {
 
-    /** Tells this number from the others of the store. */
+    /** Distinguishes this number from the others of the store. */
     public static final char TAG = 'n';
 }

@@ -40,17 +40,17 @@ public final class TaskPlacement {
      */
     public static Map<String, Set<TaskId>> of(Set<TaskId> tasks, Map<String, Set<TaskId>> owned) {
         var placement = new TaskPlacement(owned.keySet(), tasks.size());
-        var homeless = new TreeSet<>(tasks);
+        var unassigned = new TreeSet<>(tasks);
         for (String member : new TreeSet<>(owned.keySet())) {
-            placement.keep(member, owned.getOrDefault(member, Set.of()), tasks, homeless);
+            placement.keep(member, owned.getOrDefault(member, Set.of()), tasks, unassigned);
         }
-        for (TaskId task : homeless) {
+        for (TaskId task : unassigned) {
             placement.put(placement.memberFor(task), task);
         }
         return placement.result();
     }
 
-    private void keep(String member, Set<TaskId> owned, Set<TaskId> tasks, Set<TaskId> homeless) {
+    private void keep(String member, Set<TaskId> owned, Set<TaskId> tasks, Set<TaskId> unassigned) {
         var kept = new ArrayList<>(new TreeSet<>(owned));
         kept.retainAll(tasks);
         int quota = quotaMin;
@@ -63,7 +63,7 @@ public final class TaskPlacement {
         }
         for (TaskId task : kept) {
             put(member, task);
-            homeless.remove(task);
+            unassigned.remove(task);
         }
     }
 

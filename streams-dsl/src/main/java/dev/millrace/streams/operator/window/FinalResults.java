@@ -8,7 +8,7 @@ import dev.millrace.streams.plan.StoreSpec;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has the result of each window sent once, in the order of the {@linkplain Windowing closing times}. Its progress is committed with the task's
+ * Sends the result of each window once, in the order of the {@linkplain Windowing closing times}. Its progress is committed with the task's
  * offsets.
  *
  * <p>The end of the input also sends windows that lie ahead of both the event time and the wall clock. They stem from wrong timestamps, so their
@@ -116,7 +116,7 @@ final class FinalResults {
         }
     }
 
-    /** The record that closes a window lends its results neither its headers nor its position. */
+    /** The results have neither the headers nor the position of the record that closes their window. */
     private void send(long afterMs, long untilMs) {
         if (afterMs < untilMs) {
             Origin current = context.origin();
