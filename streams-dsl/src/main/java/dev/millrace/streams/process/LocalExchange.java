@@ -5,15 +5,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The writers wait while a route drains, so no record overtakes one in the topic.
  */
 public final class LocalExchange {
-
-    /** The offset of a record that was never written. */
-    public static final long NO_OFFSET = -1;
 
     private final List<LocalRoute> routes;
 
@@ -113,10 +107,20 @@ public final class LocalExchange {
         }
     }
 
-    /** Returns whether a task has to wait: for a route to open, or for the rows of tables, which go before its records. */
+    /** Returns whether a task has to wait: for a route to open, for a reader that takes no records, or for the rows of tables, which go before its records. */
     public boolean holds(StreamTask task, InputLag lag) {
         for (Lane lane : lanes.values()) {
-            if (lane.route.writers().contains(task.id().subTopology()) && (!lane.open || awaitsRows(lane, lag))) {
+            if (lane.route.writers().contains(task.id().subTopology())
+                    && (!lane.open || hasFullReader(lane) || awaitsRows(lane, lag))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasFullReader(Lane lane) {
+        for (Input reader : lane.readers) {
+            if (reader.task.graph().isFull()) {
                 return true;
             }
         }
@@ -149,43 +153,9 @@ public final class LocalExchange {
         }
     }
 
-    /** Returns the collector for tasks. It passes to the given one what no open route takes. */
+    /** Returns the given collector with the open routes. */
     public RecordCollector before(RecordCollector topics) {
         return routes.isEmpty() ? topics : new Collector(topics);
-    }
-
-    /** Returns false if the record has to be written. */
-    private boolean pass(
-            String topic,
-            int partition,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            long timestampMs,
-            @Nullable Headers headers) {
-        Lane lane = lanes.get(topic);
-        if (lane == null || !lane.open) {
-            return false;
-        }
-        int chosen = partition != RecordCollector.BY_KEY
-                ? partition
-                : Utils.toPositive(key == null ? lane.nextPartition++ : Utils.murmur2(key)) % lane.readers.size();
-        Input reader = lane.readers.get(chosen);
-        // The arrays are copied, since a serializer may use them again.
-        reader.task.processNow(
-                reader.partition,
-                new ConsumerRecord<>(
-                        topic,
-                        chosen,
-                        NO_OFFSET,
-                        timestampMs,
-                        TimestampType.CREATE_TIME,
-                        key == null ? ConsumerRecord.NULL_SIZE : key.length,
-                        value == null ? ConsumerRecord.NULL_SIZE : value.length,
-                        key == null ? null : key.clone(),
-                        value == null ? null : value.clone(),
-                        headers == null ? new RecordHeaders() : headers,
-                        Optional.empty()));
-        return true;
     }
 
     private final class Collector implements RecordCollector {
@@ -197,6 +167,25 @@ public final class LocalExchange {
         }
 
         @Override
+        public boolean passLocally(
+                String topic,
+                byte @Nullable [] key,
+                byte @Nullable [] value,
+                long timestampMs,
+                @Nullable Headers headers,
+                ConsumerRecord<byte[], byte[]> input) {
+            Lane lane = lanes.get(topic);
+            if (lane == null || !lane.open) {
+                return false;
+            }
+            int hash = key == null ? lane.nextPartition++ : Utils.murmur2(key);
+            Input reader = lane.readers.get(Utils.toPositive(hash) % lane.readers.size());
+            reader.task.processNow(
+                    reader.partition, new LocalRecord(reader.partition, key, value, timestampMs, headers, input));
+            return true;
+        }
+
+        @Override
         public void send(
                 String topic,
                 int partition,
@@ -204,17 +193,12 @@ public final class LocalExchange {
                 byte @Nullable [] value,
                 long timestampMs,
                 @Nullable Headers headers) {
-            if (!pass(topic, partition, key, value, timestampMs, headers)) {
-                topics.send(topic, partition, key, value, timestampMs, headers);
-            }
+            topics.send(topic, partition, key, value, timestampMs, headers);
         }
 
         @Override
         public void send(ProducerRecord<byte[], byte[]> record, Consumer<Exception> onRefusal) {
-            int partition = record.partition() == null ? BY_KEY : record.partition();
-            if (!pass(record.topic(), partition, record.key(), record.value(), record.timestamp(), record.headers())) {
-                topics.send(record, onRefusal);
-            }
+            topics.send(record, onRefusal);
         }
 
         @Override

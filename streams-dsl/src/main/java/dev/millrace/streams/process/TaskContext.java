@@ -129,11 +129,14 @@ final class TaskContext implements OperatorContext {
             String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers given) {
         long sourceMs = sourceTimeMs(timestampMs);
         Headers headers = sourceMs > timestampMs ? sourceTimes.addTo(given, topic, timestampMs, sourceMs) : given;
+        ConsumerRecord<byte[], byte[]> origin = record;
+        if (origin != null && collector.passLocally(topic, key, value, timestampMs, headers, origin)) {
+            return;
+        }
         if (policy.production() == FailureResponse.FAIL) {
             collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers);
             return;
         }
-        ConsumerRecord<byte[], byte[]> origin = record;
         collector.send(
                 new ProducerRecord<>(topic, null, timestampMs, key, value, headers),
                 refusal -> onRefusal(origin, topic, refusal));
@@ -280,10 +283,10 @@ final class TaskContext implements OperatorContext {
     }
 
     private String failure(String what, @Nullable ConsumerRecord<byte[], byte[]> origin, Exception cause) {
-        String position = origin == null
+        ConsumerRecord<byte[], byte[]> read = origin instanceof LocalRecord local ? local.input : origin;
+        String position = read == null
                 ? "task=" + taskId + " between its input records"
-                : "topic=" + origin.topic() + " partition=" + origin.partition()
-                        + (origin.offset() == LocalExchange.NO_OFFSET ? "" : " offset=" + origin.offset());
+                : "topic=" + read.topic() + " partition=" + read.partition() + " offset=" + read.offset();
         boolean explained = cause instanceof UnfitValueException || cause instanceof NotJsonException;
         return what + ", " + position + ": " + (explained ? cause.getMessage() : cause);
     }

@@ -2,6 +2,7 @@ package dev.millrace.streams.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.config.Settings;
@@ -176,6 +177,17 @@ class LocalExchangeTest {
         process(InputLag.NONE);
         assertThat(results).containsExactly("a1", "b1");
         assertThat(written).isEmpty();
+    }
+
+    @Test
+    void a_failure_names_the_record_of_the_input() {
+        builder.stream("in", String.class)
+                .groupByKey()
+                .aggregate(() -> 0, (key, text, sum) -> sum + Integer.parseInt(text));
+        buildTasks();
+        openAll();
+        add("in", "k", "one");
+        assertThatThrownBy(() -> process(InputLag.NONE)).hasMessageContaining("failed, topic=in partition=0 offset=0");
     }
 
     @Test

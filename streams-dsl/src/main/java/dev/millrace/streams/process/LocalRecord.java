@@ -1,0 +1,39 @@
+package dev.millrace.streams.process;
+
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
+import org.jspecify.annotations.Nullable;
+
+/** A record that has bypassed its repartition topic through the {@link LocalExchange}. Its offset is -1. */
+final class LocalRecord extends ConsumerRecord<byte[], byte[]> {
+
+    /** The record of the application's input that this one was made of. */
+    final ConsumerRecord<byte[], byte[]> input;
+
+    /** Copies key and value, since a serializer may use its array again. */
+    LocalRecord(
+            TopicPartition partition,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            long timestampMs,
+            @Nullable Headers headers,
+            ConsumerRecord<byte[], byte[]> input) {
+        super(
+                partition.topic(),
+                partition.partition(),
+                -1,
+                timestampMs,
+                TimestampType.CREATE_TIME,
+                key == null ? NULL_SIZE : key.length,
+                value == null ? NULL_SIZE : value.length,
+                key == null ? null : key.clone(),
+                value == null ? null : value.clone(),
+                headers == null ? new RecordHeaders() : headers,
+                Optional.empty());
+        this.input = input;
+    }
+}
