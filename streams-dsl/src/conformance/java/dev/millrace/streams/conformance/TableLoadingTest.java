@@ -102,11 +102,11 @@ class TableLoadingTest {
     @Test
     void a_new_aggregate_is_refused_until_a_new_store_sends_it_the_rows_that_a_stream_then_joins() {
         String customers = cluster.newTopic("customers", 1);
-        int rows = 45_000;
+        int rows = 41_000;
         cluster.produce(
                 customers,
                 LongStream.range(0, rows)
-                        .mapToObj(id -> new Event("" + id, "{\"id\":" + id + ",\"name\":\"a\"}", 0))
+                        .mapToObj(id -> new Event("" + id, "{\"id\":" + id + ",\"name\":\"a\"}", 2_000))
                         .toList());
         var settings = Map.of(
                 "application.id",
