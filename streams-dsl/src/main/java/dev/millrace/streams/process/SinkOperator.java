@@ -3,6 +3,8 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.SerdeUse;
+import dev.millrace.streams.record.json.SchemaHeader;
+import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.topic.RecordSerde;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -36,6 +38,10 @@ final class SinkOperator extends Operator {
         // A serializer may have to replace a header that describes the bytes which were read.
         Headers read = task.headers();
         Headers headers = read != null ? new RecordHeaders(read) : addsHeaders ? new RecordHeaders() : null;
+        if (read != null && headers != null) {
+            dropSchema(headers, serdes.key(), true);
+            dropSchema(headers, serdes.value(), false);
+        }
         byte[] keyBytes;
         try {
             keyBytes = serialize(keySerializer, headers, key);
@@ -51,6 +57,13 @@ final class SinkOperator extends Operator {
             return;
         }
         task.write(topic, keyBytes, valueBytes, timestampMs, headers);
+    }
+
+    /** The stored form has its own types, and the schema of the JSON that was read may be larger than the record. */
+    private static void dropSchema(Headers headers, SerdeUse use, boolean isKey) {
+        if (use.serde() instanceof InferredSerde) {
+            headers.remove(SchemaHeader.name(isKey));
+        }
     }
 
     private byte[] serialize(Serializer<Object> serializer, @Nullable Headers headers, Object data) {

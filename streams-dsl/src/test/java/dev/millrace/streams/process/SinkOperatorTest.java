@@ -46,6 +46,19 @@ class SinkOperatorTest {
         }
     }
 
+    @Test
+    void the_schema_of_plain_JSON_does_not_enter_a_repartition_topic() {
+        var builder = new StreamsBuilder();
+        builder.stream("in", String.class).repartition().to("out", Produced.with(TEXT, TEXT));
+
+        try (var driver = new TopologyDriver(builder.build(), Map.of("format", "json"), 1)) {
+            driver.createInputTopic("in", String.class).pipeInput("k", "v");
+
+            assertThat(headersOf(driver, "in")).hasSize(2);
+            assertThat(headersOf(driver, "out")).isEmpty();
+        }
+    }
+
     private static Headers headersOf(TopologyDriver driver, String topic) {
         return driver.createOutputTopic(topic, TEXT.deserializer(), TEXT.deserializer())
                 .readRecord()
