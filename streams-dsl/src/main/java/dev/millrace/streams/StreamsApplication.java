@@ -201,7 +201,7 @@ public final class StreamsApplication implements AutoCloseable {
 
     /**
      * Returns whether all records that were in the input topics at the time of the call, and their results in repartition
-     * topics, are processed and committed by any instance. Asks the brokers; returns false while they don't answer.
+     * topics, are processed and committed by any instance. That includes the results of the windows that these records close. Asks the brokers; returns false while they don't answer.
      */
     public boolean drained() {
         Engine running = supervisor.engine;

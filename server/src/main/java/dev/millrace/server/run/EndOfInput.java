@@ -61,7 +61,7 @@ final class EndOfInput {
     Optional<End> reached(Progress progress, boolean quiet, long nowMs) throws InterruptedException {
         try {
             if (stages.isComplete()) {
-                return look(progress, nowMs).filter(end -> quiet && !stages.mayBackfill(end.topics()));
+                return look(progress, nowMs).filter(end -> quiet && !stages.mayHaveWorkLeft(end.topics()));
             }
             Backlog.Listing topics = list();
             if (jobsStandStill(topics, new HashMap<>()) && quiet) {

@@ -18,6 +18,9 @@ final class RunningJob {
     private final boolean hasBackfills;
     private final Warnings warnings = new Warnings();
 
+    private boolean drained;
+    private boolean inputEnded;
+
     RunningJob(JobHost.Application job, JobTopics topics, boolean holdsResults, boolean hasBackfills) {
         this.job = job;
         this.topics = topics;
@@ -33,9 +36,17 @@ final class RunningJob {
         return holdsResults;
     }
 
-    /** Returns whether an added operator may have rows left to receive, which the positions of the job's group don't show. */
-    boolean mayBackfill() {
-        return hasBackfills && !job.application().drained();
+    /**
+     * Returns whether the job may have work that the positions of its group don't show: rows for an added operator, or results that wait for a
+     * watermark. The job has to be drained at two calls in a row, so that the caller looks at its last results in between.
+     */
+    boolean mayHaveWorkLeft() {
+        if (inputEnded || !(hasBackfills || holdsResults)) {
+            return false;
+        }
+        boolean wasDrained = drained;
+        drained = job.application().drained();
+        return !(wasDrained && drained);
     }
 
     /** Starts the job's threads. The warnings of its own code count; those of the engine are about retries and rebalances. */
@@ -86,8 +97,9 @@ final class RunningJob {
         return lines;
     }
 
-    /** Has the job send the results that it holds back. */
+    /** Has the job send the results that it holds back. The future completes when the job is drained. */
     Future<?> endInput() {
+        inputEnded = true;
         return job.application().endInput();
     }
 

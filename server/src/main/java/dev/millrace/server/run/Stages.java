@@ -68,10 +68,10 @@ final class Stages {
         return pending.stream().anyMatch(stage -> stage.starts().contains(job));
     }
 
-    /** Returns whether a job that has all its topics may still send the existing rows of a table. Asks the brokers. */
-    boolean mayBackfill(Set<String> existing) {
+    /** Returns whether a job that has all its topics may still send results. Asks the brokers. */
+    boolean mayHaveWorkLeft(Set<String> existing) {
         return jobs.values().stream()
-                .anyMatch(job -> existing.containsAll(job.topics().inputs()) && job.mayBackfill());
+                .anyMatch(job -> existing.containsAll(job.topics().inputs()) && job.mayHaveWorkLeft());
     }
 
     boolean isComplete() {

@@ -13,7 +13,7 @@ public record Timers(
 
     /**
      * Returns timers that fire when the processor receives a record of any key with their time or a later one, just before it processes that
-     * record. They also fire at the end of a finite input, and on idle input if the topology closes windows then.
+     * record. Behind several input partitions, the timers of other keys wait for the slowest of them. They also fire at the end of a finite input, and on idle input if the topology closes windows then.
      */
     public static Timers onEventTime(String storeName) {
         return new Timers(storeName, false, null);
