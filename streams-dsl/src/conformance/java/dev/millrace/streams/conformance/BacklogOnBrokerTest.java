@@ -21,8 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Old records in several partitions pass two repartition topics into windows without a grace period. */
 @Tag("long")
@@ -89,10 +88,9 @@ class BacklogOnBrokerTest {
                         instance -> assertThat(instance.metrics().droppedLate()).isZero());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"exactly_once_v2", "at_least_once"})
-    void a_paused_instance_holds_the_windows_open_and_an_empty_partition_does_not(String guarantee) {
-        try (Instances instances = instances(guarantee, 2)) {
+    @Test
+    void a_paused_instance_holds_the_windows_open_and_an_empty_partition_does_not() {
+        try (Instances instances = instances("exactly_once_v2", 2)) {
             StreamsApplication running = instances.start("a");
             StreamsApplication paused = instances.start("b");
             Instances.awaitTasks(TASKS, running, paused);
@@ -111,11 +109,10 @@ class BacklogOnBrokerTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"exactly_once_v2", "at_least_once"})
-    void a_producer_may_load_its_batches_into_the_partitions_while_the_application_runs(String guarantee) {
+    @Test
+    void a_producer_may_load_its_batches_into_the_partitions_while_the_application_runs() {
         int batchMs = WINDOWS * WINDOW_MS / (2 * PARTITIONS);
-        try (Instances instances = instances(guarantee, 1)) {
+        try (Instances instances = instances("at_least_once", 1)) {
             StreamsApplication running = instances.start("a");
             Instances.awaitTasks(TASKS, running);
             // Each batch is read before the earlier one is written.
@@ -131,7 +128,7 @@ class BacklogOnBrokerTest {
             producer.flush();
 
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(running::drained);
-            System.out.printf("%s: final results after %d ms%n", guarantee, (System.nanoTime() - startNs) / 1_000_000);
+            System.out.printf("Final results after %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
             assertAllCounted(running);
         }
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -174,7 +176,7 @@ class BacklogTest {
             List<Event> events = events(random);
             boolean exactlyOnce = random.nextBoolean();
             var application = new SkewedApplication(tested.build(), PARTITIONS, exactlyOnce, random.nextInt(3) * 4);
-            run(application, events, random);
+            run(application, events, random.nextInt(2) * 15_000L, random);
 
             List<String> results = results(tested, application.read("out"));
             assertThat(exactlyOnce ? results : results.stream().distinct().toList())
@@ -185,6 +187,54 @@ class BacklogTest {
                     .as("seed %d", seed)
                     .isZero();
             assertThat(application.isSettled()).as("seed %d", seed).isTrue();
+        }
+    }
+
+    @Test
+    void a_record_is_late_only_by_its_own_partition_and_always_by_its_own_key() {
+        var tested = new Case("late records", false, builder -> {
+            var late = new ArrayList<KStream<String, String>>();
+            input(builder, "in")
+                    .repartition()
+                    .groupBy((key, id) -> key)
+                    .windowedBy(TimeWindows.ofSizeAndGrace(SPAN, SPAN))
+                    .onLate(late::add)
+                    .count();
+            return late.get(0);
+        });
+        long spanMs = SPAN.toMillis();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var random = new Random(seed);
+            var events = new ArrayList<Event>();
+            var always = new HashSet<String>();
+            var possibly = new HashSet<String>();
+            var reachedMs = new HashMap<Object, Long>();
+            for (int id = 0; id < RECORDS; id++) {
+                var event = new Event(
+                        "in",
+                        random.nextInt(2),
+                        "k" + random.nextInt(KEYS),
+                        "" + id,
+                        1_000 + 2L * id - random.nextLong(5 * spanMs));
+                long closingMs = (event.timestampMs() / spanMs + 2) * spanMs;
+                if (reachedMs.merge(event.partition(), event.timestampMs(), Math::max) >= closingMs) {
+                    possibly.add(event.key() + "=" + id);
+                }
+                if (reachedMs.merge(List.of(event.partition(), event.key()), event.timestampMs(), Math::max)
+                        >= closingMs) {
+                    always.add(event.key() + "=" + id);
+                }
+                events.add(event);
+            }
+            var application = new SkewedApplication(tested.build(), PARTITIONS, true, 0);
+            run(application, events, 0, random);
+
+            assertThat(always).isNotEmpty();
+            assertThat(application.read("out"))
+                    .as("seed %d", seed)
+                    .doesNotHaveDuplicates()
+                    .containsAll(always)
+                    .isSubsetOf(possibly);
         }
     }
 
@@ -210,9 +260,8 @@ class BacklogTest {
         return events;
     }
 
-    /** Runs the tasks at random speeds. The input is there from the start, or a producer writes it meanwhile and lags in some partitions. */
-    private static void run(SkewedApplication application, List<Event> events, Random random) {
-        long loadMs = random.nextInt(2) * 15_000L;
+    /** Runs the tasks at random speeds. A producer writes the input within the given time, and lags in some partitions unless that is zero. */
+    private static void run(SkewedApplication application, List<Event> events, long loadMs, Random random) {
         int[] lagsMs = random.ints(PARTITIONS, 0, loadMs == 0 ? 1 : (int) WatermarkTracker.QUIET_MS - 500)
                 .toArray();
         var unwritten = new TreeMap<Long, List<Event>>();
