@@ -37,8 +37,8 @@ final class RocksStorage implements TableStorage {
     private static final byte[] AFTER_ROWS = {ROW_PREFIX + 1};
 
     private static final int INGESTED_ROWS_MIN = 100_000;
-    private static final int BUFFERED_KEY_BYTES_MAX = 1024;
-    private static final int BUFFERED_VALUE_BYTES_MAX = 16 * 1024;
+    private static final int BUFFERED_KEY_BYTES_MAX = 512;
+    private static final int BUFFERED_VALUE_BYTES_MAX = 4096;
 
     private final RocksDB database;
     private final Filters filters;

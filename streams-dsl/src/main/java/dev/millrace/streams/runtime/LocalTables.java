@@ -80,7 +80,10 @@ final class LocalTables {
         if (tables.removeAll(closing) && tables.isEmpty()) {
             directory.budget().addThreads(-1);
         }
-        closing.forEach(table -> Utils.closeQuietly(table.storage, "a table of task " + slot.id));
+        for (LocalTable table : closing) {
+            Utils.closeQuietly(table.storage, "a table of task " + slot.id);
+            table.rows.dropRestored();
+        }
     }
 
     /** Fails if a table was lost, even if a query or a user's processor has caught the first error. */

@@ -139,6 +139,7 @@ public final class ByteTable {
         if (rows.size() > 0) {
             restored = new PackedRows();
             rows.unsorted().forEach(row -> put(row.key(), row.value()));
+            rows.release();
         }
     }
 
@@ -227,7 +228,7 @@ public final class ByteTable {
         }
     }
 
-    /** Returns the heap of the restored rows that no checkpoint has taken. */
+    /** Returns the memory of the restored rows that no checkpoint has taken. */
     public synchronized long restoredBytes() {
         return restored.heapBytes();
     }
@@ -243,6 +244,12 @@ public final class ByteTable {
             detached.await();
             detached = null;
         }
+    }
+
+    /** Frees the memory of restored rows that no checkpoint has taken. The storage must be closed. */
+    public synchronized void dropRestored() {
+        restored.release();
+        restored = new PackedRows();
     }
 
     private boolean isInUse() {
@@ -263,7 +270,7 @@ public final class ByteTable {
                 rows.add(slot.key, slot.value);
             }
         }
-        storage.write(rows.sorted(floor), floor, checkpoint);
+        rows.moveTo(storage, floor, checkpoint);
         if (evict || !cachesReads || storage.isOnHeap()) {
             slots = new HashMap<>();
             slotBytes = 0;

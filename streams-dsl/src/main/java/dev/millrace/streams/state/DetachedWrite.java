@@ -11,7 +11,7 @@ final class DetachedWrite implements Runnable {
     private final long heapBytes;
 
     DetachedWrite(TableStorage storage, PackedRows rows, byte[] floor, Checkpoint checkpoint) {
-        this.write = new FutureTask<>(() -> storage.write(rows.sorted(floor), floor, checkpoint), true);
+        this.write = new FutureTask<>(() -> rows.moveTo(storage, floor, checkpoint), true);
         this.heapBytes = rows.heapBytes();
     }
 
@@ -24,7 +24,7 @@ final class DetachedWrite implements Runnable {
         return write.isDone();
     }
 
-    /** Returns the heap that the rows take until they are written. */
+    /** Returns the memory that the rows take until they are written. */
     long heapBytes() {
         return hasEnded() ? 0 : heapBytes;
     }

@@ -1,88 +1,86 @@
 package dev.millrace.streams.state;
 
 import dev.millrace.streams.errors.StreamsException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers changes in pages of bytes, without an object for each, and sorts them by key. A row takes a fifth of the heap that it takes in a hash
+ * Gathers changes in pages of bytes, without an object for each, and sorts them by key. A row takes a fifth of the memory that it takes in a hash
  * table, and is sorted several times faster.
  *
  * <p>A row is the lengths of key and value, the key and the value. Its address is its page and its position there.
  */
 final class PackedRows {
 
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
     private static final int LENGTHS_BYTES = 2 * Integer.BYTES;
     private static final int DELETED = -1;
 
-    private static final int POSITION_BITS = 20;
+    private static final int POSITION_BITS = Integer.numberOfTrailingZeros(Pages.FULL_BYTES);
     private static final int ADDRESS_BITS = 36;
     private static final int PAGES_MAX = 1 << (ADDRESS_BITS - POSITION_BITS);
     private static final int ROWS_MAX = 1 << 30;
     private static final int FIRST_PAGE_BYTES = 1024;
-
-    /**
-     * With its header, a page fills one region of G1 in a heap of up to 2 GiB, and is never copied. Smaller ones are copied at each collection,
-     * and G1 answers the longer pauses with a larger heap. A longer row has a page of its own.
-     */
-    private static final int PAGE_BYTES_MAX = (1 << POSITION_BITS) - 64;
 
     // A row is sorted by a number: three bytes of its key, how many of them exist and whether more follow, and its
     // address.
     private static final int DIGIT_BYTES = 3;
     private static final int LENGTH_BITS = 3;
 
-    private byte[][] pages = {new byte[0]};
-    private int[] usedBytes = {0};
-    private int last;
+    private final List<ByteBuffer> pages = new ArrayList<>();
+    private ByteBuffer last = ByteBuffer.allocate(0);
     private long pageBytes;
     private int count;
 
     /** Adds a change. A null value is a deletion. */
     void add(byte[] key, byte @Nullable [] value) {
         int bytes = LENGTHS_BYTES + key.length + (value == null ? 0 : value.length);
-        if (pages[last].length - usedBytes[last] < bytes) {
+        if (last.remaining() < bytes) {
             addPage(bytes);
         }
-        byte[] page = pages[last];
-        int at = usedBytes[last];
-        INT.set(page, at, key.length);
-        INT.set(page, at + Integer.BYTES, value == null ? DELETED : value.length);
-        System.arraycopy(key, 0, page, at + LENGTHS_BYTES, key.length);
+        last.putInt(key.length).putInt(value == null ? DELETED : value.length).put(key);
         if (value != null) {
-            System.arraycopy(value, 0, page, at + LENGTHS_BYTES + key.length, value.length);
+            last.put(value);
         }
-        usedBytes[last] += bytes;
         count++;
     }
 
+    /** Pages grow with the rows, so that a small table has a small one. A longer row has a page of its own. */
     private void addPage(int rowBytes) {
-        if (last + 1 == PAGES_MAX || count >= ROWS_MAX) {
+        if (pages.size() == PAGES_MAX || count >= ROWS_MAX) {
             throw new StreamsException("A store has too many unsaved rows: lower state.memory.max.bytes.");
         }
-        if (++last == pages.length) {
-            pages = Arrays.copyOf(pages, 2 * last);
-            usedBytes = Arrays.copyOf(usedBytes, 2 * last);
-        }
-        // A table has at most a fifth of its pages' bytes unused, however many tables share the memory.
-        long wanted = pageBytes / 4 + FIRST_PAGE_BYTES;
-        pages[last] = new byte[Math.max(rowBytes, (int) Math.min(PAGE_BYTES_MAX, wanted))];
-        pageBytes += pages[last].length;
+        last = Pages.take(Math.max(rowBytes, (int) Math.min(Pages.FULL_BYTES, pageBytes + FIRST_PAGE_BYTES)));
+        pages.add(last.order(ByteOrder.nativeOrder()));
+        pageBytes += last.capacity();
+    }
+
+    /** Gives the pages back. Neither the rows nor a list of them may be used again. */
+    void release() {
+        pages.forEach(Pages::release);
+        pages.clear();
     }
 
     int size() {
         return count;
     }
 
-    /** Returns the heap that the rows take while they are sorted. */
+    /** Writes the sorted rows with a checkpoint, and releases them. */
+    void moveTo(TableStorage storage, byte[] floor, Checkpoint checkpoint) {
+        try {
+            storage.write(sorted(floor), floor, checkpoint);
+        } finally {
+            release();
+        }
+    }
+
+    /** Returns the memory that the rows take while they are sorted. */
     long heapBytes() {
         return pageBytes + (long) Long.BYTES * count;
     }
@@ -112,10 +110,10 @@ final class PackedRows {
     private long[] addresses() {
         long[] addresses = new long[count];
         int index = 0;
-        for (int number = 0; number <= last; number++) {
-            byte[] page = pages[number];
+        for (int number = 0; number < pages.size(); number++) {
+            ByteBuffer page = pages.get(number);
             int at = 0;
-            while (at < usedBytes[number]) {
+            while (at < page.position()) {
                 addresses[index++] = (long) number << POSITION_BITS | at;
                 at += LENGTHS_BYTES + keyLength(page, at) + Math.max(0, valueLength(page, at));
             }
@@ -139,13 +137,16 @@ final class PackedRows {
     }
 
     private Row rowAt(long entry) {
-        byte[] page = pageOf(entry);
+        ByteBuffer page = pageOf(entry);
         int at = positionOf(entry);
-        int keyEnd = at + LENGTHS_BYTES + keyLength(page, at);
-        int valueLength = valueLength(page, at);
-        return new Row(
-                Arrays.copyOfRange(page, at + LENGTHS_BYTES, keyEnd),
-                valueLength == DELETED ? null : Arrays.copyOfRange(page, keyEnd, keyEnd + valueLength));
+        byte[] key = new byte[keyLength(page, at)];
+        page.get(at + LENGTHS_BYTES, key);
+        if (valueLength(page, at) == DELETED) {
+            return new Row(key, null);
+        }
+        byte[] value = new byte[valueLength(page, at)];
+        page.get(at + LENGTHS_BYTES + key.length, value);
+        return new Row(key, value);
     }
 
     /** Entries whose keys are equal in the first bytes. */
@@ -173,19 +174,19 @@ final class PackedRows {
     }
 
     private long digit(long entry, int offset) {
-        byte[] page = pageOf(entry);
+        ByteBuffer page = pageOf(entry);
         int at = positionOf(entry);
         int left = keyLength(page, at) - offset;
         long digit = 0;
         for (int each = 0; each < DIGIT_BYTES; each++) {
             digit = digit << Byte.SIZE
-                    | (each < left ? Byte.toUnsignedInt(page[at + LENGTHS_BYTES + offset + each]) : 0);
+                    | (each < left ? Byte.toUnsignedInt(page.get(at + LENGTHS_BYTES + offset + each)) : 0);
         }
         return digit << LENGTH_BITS | Math.min(left, DIGIT_BYTES + 1);
     }
 
-    private byte[] pageOf(long entry) {
-        return pages[(int) (addressOf(entry) >>> POSITION_BITS)];
+    private ByteBuffer pageOf(long entry) {
+        return pages.get((int) (addressOf(entry) >>> POSITION_BITS));
     }
 
     private static int positionOf(long entry) {
@@ -196,11 +197,11 @@ final class PackedRows {
         return entry & ((1L << ADDRESS_BITS) - 1);
     }
 
-    private static int keyLength(byte[] page, int at) {
-        return (int) INT.get(page, at);
+    private static int keyLength(ByteBuffer page, int at) {
+        return page.getInt(at);
     }
 
-    private static int valueLength(byte[] page, int at) {
-        return (int) INT.get(page, at + Integer.BYTES);
+    private static int valueLength(ByteBuffer page, int at) {
+        return page.getInt(at + Integer.BYTES);
     }
 }

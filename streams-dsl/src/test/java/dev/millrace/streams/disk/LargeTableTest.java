@@ -70,7 +70,7 @@ class LargeTableTest {
 
     @Test
     void keys_and_values_may_have_any_length() {
-        int[] lengths = {0, 1, 1023, 1024, 1025, 16_383, 16_384, 16_385, 70_000};
+        int[] lengths = {0, 1, 512, 513, 1023, 1024, 1025, 4096, 4097, 300_000};
         try (DiskStorage storage = open(root, ROOMY, TIGHT)) {
             ByteTable table = table(storage);
             restoreMany(table, "v");

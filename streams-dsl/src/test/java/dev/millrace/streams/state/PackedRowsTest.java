@@ -55,6 +55,21 @@ class PackedRowsTest {
                 .isEqualTo(new byte[] {2});
     }
 
+    @Test
+    void released_pages_bring_no_rows_to_their_next_user() {
+        for (int count : new int[] {3000, 1000, 2000}) {
+            var rows = new PackedRows();
+            byte[] value = new byte[1000];
+            Arrays.fill(value, (byte) count);
+            for (int key = count; key > 0; key--) {
+                rows.add(new byte[] {(byte) (key >> 8), (byte) key}, value);
+            }
+
+            assertThat(rows.sorted(new byte[0])).hasSize(count).allMatch(row -> Arrays.equals(row.value(), value));
+            rows.release();
+        }
+    }
+
     private static byte[] key(Random random) {
         byte[] key = new byte[random.nextInt(11)];
         for (int at = 0; at < key.length; at++) {
