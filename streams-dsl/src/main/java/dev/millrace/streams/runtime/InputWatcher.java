@@ -46,6 +46,7 @@ public final class InputWatcher implements AutoCloseable {
     private final CatchUp idle;
     private final WatermarkTracker watermarks;
     private boolean resultsWait;
+    private boolean failing;
     private @Nullable CatchUp loading;
     private @Nullable CatchUp ending;
 
@@ -105,14 +106,7 @@ public final class InputWatcher implements AutoCloseable {
                 }
                 pause();
                 admin = admin == null ? engine.clients.admin() : admin; // The first pause keeps it out of the start.
-                try {
-                    check(new InputProgress(engine, admin));
-                } catch (RetriableException e) {
-                    LOG.warn(
-                            "Progress is not known: application={} cause={}",
-                            engine.settings.applicationId(),
-                            e.getMessage());
-                }
+                tryCheck(new InputProgress(engine, admin));
             }
         } catch (InterruptedException closing) {
             LOG.debug("The watcher ends: application={}", engine.settings.applicationId());
@@ -141,6 +135,21 @@ public final class InputWatcher implements AutoCloseable {
                 this, Math.max(PAUSE_MS_MIN, Math.min(pauseMs, resultsWait ? WATERMARK_PAUSE_MS : PAUSE_MS_MAX)));
         if (endOfInput != null && ending == null) {
             ending = new CatchUp(plan.flow());
+        }
+    }
+
+    private void tryCheck(InputProgress progress) throws InterruptedException {
+        try {
+            check(progress);
+            failing = false;
+        } catch (RetriableException e) {
+            if (!failing) {
+                LOG.warn(
+                        "Progress is not known; trying again: application={} cause={}",
+                        engine.settings.applicationId(),
+                        e.getMessage());
+            }
+            failing = true;
         }
     }
 
