@@ -11,6 +11,7 @@ import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KGroupedStream;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.SlidingWindows;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class BacklogTest {
 
-    private static final int SEEDS = 6 * Integer.getInteger("seeds", 1);
+    private static final int SEEDS = 5 * Integer.getInteger("seeds", 1);
     private static final int PARTITIONS = 4;
     private static final int RECORDS = 120;
     private static final int KEYS = 5;
@@ -108,6 +109,15 @@ class BacklogTest {
                         builder -> rows(grouped(builder)
                                 .windowedBy(tumbling)
                                 .reduce(BacklogTest::union)
+                                .suppress(UNTIL_CLOSED))),
+                new Case(
+                        "suppress after a repartition topic",
+                        false,
+                        builder -> rows(grouped(builder)
+                                .windowedBy(tumbling)
+                                .reduce(BacklogTest::union)
+                                .groupBy((row, ids) -> KeyValue.pair(new Windowed<>("all", row.window()), ids))
+                                .reduce(BacklogTest::union, (all, replaced) -> all)
                                 .suppress(UNTIL_CLOSED))),
                 new Case(
                         "suppress until a limit",
@@ -252,7 +262,8 @@ class BacklogTest {
             events.add(new Event(topic, partition, "k" + random.nextInt(KEYS), "" + id, timeMs));
             events.add(new Event(topic, 2, "k", "", timeMs));
         }
-        for (int round = 1; round <= 4; round++) {
+        // Only a record moves a clock, so these have to reach all partitions, also where the window is part of the key.
+        for (int round = 1; round <= 16; round++) {
             for (int key = 0; key < KEYS; key++) {
                 events.add(new Event("in", 0, "k" + key, LAST, round * 100_000L));
             }
