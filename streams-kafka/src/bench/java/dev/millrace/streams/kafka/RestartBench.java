@@ -117,6 +117,10 @@ class RestartBench {
             send(changelog, IntStream.range(0, KEYS));
             send(in, IntStream.empty());
             launch("no local state", JVM_OPTIONS);
+            if (KILLS == 0) {
+                update();
+                return;
+            }
             restarts("restart", JVM_OPTIONS, ARCHIVE ? 1 : KILLS);
             if (ARCHIVE && !engine.equals("KAFKA_STREAMS")) {
                 Path file = folder.resolve(engine + ".archive");
@@ -137,14 +141,18 @@ class RestartBench {
 
         private void restarts(String purpose, String options, int count) throws IOException {
             for (int kill = 1; kill <= count; kill++) {
-                long startNs = System.nanoTime();
-                send(in, random.ints(UPDATES, 0, KEYS));
-                awaitProbes();
-                report("updates", startNs);
+                update();
                 kill();
                 send(in, IntStream.empty());
                 launch(purpose + " " + kill, options);
             }
+        }
+
+        private void update() throws IOException {
+            long startNs = System.nanoTime();
+            send(in, random.ints(UPDATES, 0, KEYS));
+            awaitProbes();
+            report("updates", startNs);
         }
 
         /** Sends the keys, then a probe to each partition. */
