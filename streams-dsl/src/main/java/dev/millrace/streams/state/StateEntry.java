@@ -29,6 +29,9 @@ public final class StateEntry {
 
     @Nullable
     StateEntry nextInWindow;
+
+    @Nullable
+    StateEntry previousInWindow;
     /** Whether the value has changed since it was last sent downstream and to the changelog. */
     boolean dirty;
     /** The serialized value last sent downstream; kept only if an operator needs it. */

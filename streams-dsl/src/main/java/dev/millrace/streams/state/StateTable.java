@@ -110,7 +110,11 @@ final class StateTable {
         buckets[bucket] = entry;
         size++;
         if (entry.windowStartMs != StateEntry.NO_WINDOW) {
-            entry.nextInWindow = windows.put(entry.windowStartMs, entry);
+            StateEntry next = windows.put(entry.windowStartMs, entry);
+            entry.nextInWindow = next;
+            if (next != null) {
+                next.previousInWindow = entry;
+            }
         }
         return entry;
     }
@@ -131,20 +135,17 @@ final class StateTable {
     }
 
     private void unchainFromWindow(StateEntry entry) {
-        StateEntry head = windows.get(entry.windowStartMs);
-        if (head == entry) {
-            if (entry.nextInWindow == null) {
-                windows.remove(entry.windowStartMs);
-            } else {
-                windows.put(entry.windowStartMs, entry.nextInWindow);
-            }
-            return;
+        StateEntry previous = entry.previousInWindow;
+        StateEntry next = entry.nextInWindow;
+        if (next != null) {
+            next.previousInWindow = previous;
         }
-        for (StateEntry at = head; at != null; at = at.nextInWindow) {
-            if (at.nextInWindow == entry) {
-                at.nextInWindow = entry.nextInWindow;
-                return;
-            }
+        if (previous != null) {
+            previous.nextInWindow = next;
+        } else if (next != null) {
+            windows.put(entry.windowStartMs, next);
+        } else {
+            windows.remove(entry.windowStartMs);
         }
     }
 
