@@ -11,6 +11,11 @@ public interface InputLag {
 
     boolean hasMore(TopicPartition partition);
 
+    /** Returns whether the broker has more records, also if the task does not wait for them. */
+    default boolean isBehind(TopicPartition partition) {
+        return hasMore(partition);
+    }
+
     /** Returns how long to wait for records that the broker does not have yet. */
     default long idleMsMax() {
         return 0;

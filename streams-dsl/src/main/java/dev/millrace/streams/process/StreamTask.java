@@ -130,7 +130,7 @@ public final class StreamTask {
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
         if (graph.mayBeReplaying()
                 && byPartition.values().stream()
-                        .allMatch(queue -> queue.size() == 0 && !lag.hasMore(queue.partition))) {
+                        .allMatch(queue -> queue.size() == 0 && !lag.isBehind(queue.partition))) {
             graph.onCaughtUp();
         }
         graph.beforeStep();

@@ -32,9 +32,13 @@ final class ConsumerLag implements InputLag {
 
     @Override
     public boolean hasMore(TopicPartition partition) {
-        return waits
-                && answers.computeIfAbsent(
-                        partition, empty -> consumer.currentLag(empty).orElse(1) > 0);
+        return waits && isBehind(partition);
+    }
+
+    @Override
+    public boolean isBehind(TopicPartition partition) {
+        return answers.computeIfAbsent(
+                partition, empty -> consumer.currentLag(empty).orElse(1) > 0);
     }
 
     @Override
