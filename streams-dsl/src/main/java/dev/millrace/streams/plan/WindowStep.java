@@ -40,11 +40,13 @@ public sealed interface WindowStep extends Step {
      *
      * @param windowings those of all aggregates upstream; a window is closed when it is for all of them
      * @param localAggregates the aggregates among them with no repartition topic in between
+     * @param localLimits the {@link SuppressUntilLimit} steps upstream with no repartition topic in between
      * @param followsCache whether a store on the way from those may combine changes
      */
     record SuppressUntilClosed(
             List<Windowing> windowings,
             List<PlanNode> localAggregates,
+            List<PlanNode> localLimits,
             boolean followsCache,
             Suppressed.BufferConfig buffer,
             StoreSpec store)

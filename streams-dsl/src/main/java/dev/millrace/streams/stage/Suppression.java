@@ -21,6 +21,7 @@ final class Suppression {
     private final TopologyGraph graph;
     private final Set<Windowing> windowings = new LinkedHashSet<>();
     private final Set<PlanNode> localAggregates = new LinkedHashSet<>();
+    private final Set<PlanNode> localLimits = new LinkedHashSet<>();
     private boolean followsCache;
 
     private Suppression(TopologyGraph graph) {
@@ -45,7 +46,12 @@ final class Suppression {
     private Step untilClosed(PlanNode table, Suppressed.BufferConfig buffer, StoreSpec store) {
         findWindows(table, true);
         return new WindowStep.SuppressUntilClosed(
-                List.copyOf(windowings), List.copyOf(localAggregates), followsCache, buffer, store);
+                List.copyOf(windowings),
+                List.copyOf(localAggregates),
+                List.copyOf(localLimits),
+                followsCache,
+                buffer,
+                store);
     }
 
     /**
@@ -55,6 +61,9 @@ final class Suppression {
      */
     private void findWindows(PlanNode node, boolean local) {
         followsCache |= local && node.step().stores().stream().anyMatch(StoreSpec::cached);
+        if (local && node.step() instanceof WindowStep.SuppressUntilLimit) {
+            localLimits.add(node);
+        }
         PlanNode writer = graph.beforeRepartition(node);
         if (node.step() instanceof WindowStep.Aggregate aggregate) {
             windowings.add(aggregate.windowing());

@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Holds the latest value of each key and window, and sends it once when the window closes. A row's time in the buffer is its closing time.
  *
  * <p>As in Kafka Streams, the changes that arrive here move the clock. But a window stays open while an aggregate upstream in this task has it
- * open, and caches upstream are flushed before it is sent. A change that arrives later all the same is dropped and counted.
+ * open or a suppression holds its change, and caches upstream are flushed before it is sent. A change that arrives later all the same is dropped and counted.
  */
 final class SuppressUntilClosedOperator extends TableOperator {
 
     private final WindowStep.SuppressUntilClosed step;
     private final TableOperator parent;
     private final List<WindowClock> upstream;
+    private final List<SuppressUntilLimitOperator> limits;
     private final SegmentedStore buffer;
     private final BufferUse use;
     private final TimedWindowRows rows;
@@ -41,6 +42,9 @@ final class SuppressUntilClosedOperator extends TableOperator {
         this.parent = setup.parentTable(0);
         this.upstream = step.localAggregates().stream()
                 .map(node -> ((WindowAggregate) setup.table(node)).clock())
+                .toList();
+        this.limits = step.localLimits().stream()
+                .map(node -> (SuppressUntilLimitOperator) setup.table(node))
                 .toList();
         long retentionMs = Millis.sum(step.lastClosingMs(0), step.graceMs());
         this.buffer = setup.openStore(
@@ -94,8 +98,17 @@ final class SuppressUntilClosedOperator extends TableOperator {
         for (int index = 0; index < upstream.size(); index++) {
             closeTimeMs = Math.min(closeTimeMs, upstream.get(index).closeTimeMs());
         }
-        finals.sendUntil(closeTimeMs);
+        finals.sendUntil(beforeHeldChanges(closeTimeMs));
         use.check();
+    }
+
+    /** Lowers a close time so that it closes no window of which a suppression upstream may hold a change. */
+    private long beforeHeldChanges(long closeTimeMs) {
+        long lowestMs = closeTimeMs;
+        for (int index = 0; index < limits.size(); index++) {
+            lowestMs = Math.min(lowestMs, Millis.sum(limits.get(index).sentEndMs(), closingDelayMs));
+        }
+        return lowestMs;
     }
 
     private void send(TimedRow row) {
@@ -130,14 +143,14 @@ final class SuppressUntilClosedOperator extends TableOperator {
         long dueMs;
         if (upstream.isEmpty()) {
             plausibleMs = step.lastClosingMs(Math.max(clock.highestMs(), context.wallClockMs()));
-            finals.sendUntil(clock.closeTimeMs());
+            finals.sendUntil(beforeHeldChanges(clock.closeTimeMs()));
             dueMs = rows.lastClosingBy(Math.min(plausibleMs, clock.dueTimeMs(idleness)));
         } else {
             plausibleMs =
                     upstream.stream().mapToLong(WindowClock::closeTimeMs).max().orElseThrow();
             dueMs = plausibleMs;
         }
-        if (finals.sendInSteps(dueMs, idleness.timeIsUp()) && idleness.isEndOfInput()) {
+        if (finals.sendInSteps(beforeHeldChanges(dueMs), idleness.timeIsUp()) && idleness.isEndOfInput()) {
             finals.sendAll(plausibleMs, idleness.timeIsUp());
         }
     }

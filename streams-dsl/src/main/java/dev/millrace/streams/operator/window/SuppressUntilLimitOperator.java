@@ -147,10 +147,14 @@ final class SuppressUntilLimitOperator extends TableOperator {
         return bytes == null ? null : buffer.readValue(bytes);
     }
 
-    /** A window ends no earlier than its changes, so those that end before the earliest held change have none. */
     @Override
     public long closeTimeMs() {
-        return Math.min(super.closeTimeMs(), earliestMs - 1);
+        return Math.min(super.closeTimeMs(), sentEndMs());
+    }
+
+    /** Returns a time such that no window that ends by then has a held change. A window ends no earlier than its changes. */
+    long sentEndMs() {
+        return earliestMs - 1;
     }
 
     /** The parent lacks the rows whose deletion is held. */

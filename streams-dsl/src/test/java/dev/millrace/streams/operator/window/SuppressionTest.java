@@ -74,6 +74,23 @@ class SuppressionTest {
     }
 
     @Test
+    void a_window_waits_for_the_change_that_a_time_limit_holds() {
+        TopologyDriver driver = job.start(job.grouped
+                .windowedBy(WINDOWS.advanceBy(ms(5)))
+                .count()
+                .suppress(Suppressed.untilTimeLimit(ms(20), BufferConfig.unbounded()))
+                .suppress(UNTIL_CLOSED));
+
+        job.pipe("a", 6);
+        job.pipe("b", 8);
+        job.pipe("a", 12);
+        job.pipe("c", 26, 28);
+        driver.endInput();
+
+        assertThat(job.results()).startsWith("a[0,10]=1", "b[0,10]=1", "a[5,15]=2", "b[5,15]=1");
+    }
+
+    @Test
     void a_full_buffer_of_final_results_stops_the_application() {
         TopologyDriver driver = job.start(job.grouped
                 .windowedBy(WINDOWS)
