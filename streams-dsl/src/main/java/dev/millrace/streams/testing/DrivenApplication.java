@@ -60,6 +60,7 @@ final class DrivenApplication {
     private final Map<String, Integer> internalCounts = new HashMap<>();
     private final List<DrivenTask> tasks = new ArrayList<>();
     private final List<Output> uncommitted = new ArrayList<>();
+    private final RecordTurns turns = new RecordTurns();
 
     /** Writes the global tables. It has no uncommitted work, so a crash leaves it as it is. */
     private @Nullable DrivenTask global;
@@ -67,6 +68,7 @@ final class DrivenApplication {
     private InputPlan inputs = InputPlan.NONE;
     private List<TopicRole> roles = List.of();
     private boolean commitsByItself = true;
+    private boolean commitsEachRecord;
     private long nowMs;
     private int rebalances;
 
@@ -92,6 +94,7 @@ final class DrivenApplication {
         InternalTopics topics = named.withNames(resolved.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
         new TableAggregates(topics, roles.stream().map(TopicRole::topic).collect(toSet()), hasRecords).check();
         roles = resolved;
+        commitsEachRecord = !FirstRelease.canBuild(plan);
         inputs = topics.inputPlan();
         TaskBlueprint blueprint = blueprint(topics);
         startGlobal(blueprint);
@@ -152,12 +155,8 @@ final class DrivenApplication {
     }
 
     void pipe(String topic, byte @Nullable [] key, byte @Nullable [] value, Headers headers, long timestampMs) {
-        log.append(
-                new TopicPartition(topic, log.partitionFor(topic, key, countOf(topic))),
-                key,
-                value,
-                timestampMs,
-                headers);
+        var partition = new TopicPartition(topic, log.partitionFor(topic, key, countOf(topic)));
+        append(new Output(partition, key, value, timestampMs, headers));
         run();
     }
 
@@ -272,6 +271,9 @@ final class DrivenApplication {
 
     private void run(InputLag lag) {
         do {
+            if (commitsByItself && commitsEachRecord) {
+                takeTurns(lag);
+            }
             step(lag);
             if (commitsByItself) {
                 commitOnce();
@@ -279,8 +281,22 @@ final class DrivenApplication {
         } while (requireNonNull(global).hasUnreadInput() || tasks.stream().anyMatch(DrivenTask::hasUnreadInput));
     }
 
+    /** Processes the new records one at a time, with a commit after each. */
+    private void takeTurns(InputLag lag) {
+        requireNonNull(global).step(nowMs, lag);
+        for (TopicPartition partition = turns.next(); partition != null; partition = turns.next()) {
+            for (DrivenTask task : tasks) {
+                if (task.reads(partition)) {
+                    task.stepOne(partition, nowMs, lag);
+                }
+            }
+            commitOnce();
+        }
+    }
+
     /** Passes new records to the tasks and processes them. Returns whether there were any. */
     private boolean step(InputLag lag) {
+        turns.clear();
         boolean processed = requireNonNull(global).step(nowMs, lag);
         for (DrivenTask task : tasks) {
             processed |= task.step(nowMs, lag);
@@ -297,10 +313,15 @@ final class DrivenApplication {
             return;
         }
         tasks.forEach(DrivenTask::commit);
-        for (Output output : List.copyOf(uncommitted)) {
-            log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
-        }
+        uncommitted.forEach(this::append);
         uncommitted.clear();
+    }
+
+    private void append(Output output) {
+        log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
+        if (tasks.stream().anyMatch(task -> task.reads(output.partition))) {
+            turns.add(output.partition, output.timestampMs);
+        }
     }
 
     private void collect(

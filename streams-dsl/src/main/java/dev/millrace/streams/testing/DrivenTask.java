@@ -78,6 +78,10 @@ final class DrivenTask {
         }
     }
 
+    boolean reads(TopicPartition partition) {
+        return positions.containsKey(partition);
+    }
+
     boolean hasUnreadInput() {
         return positions.entrySet().stream()
                 .anyMatch(at -> at.getValue() < log.of(at.getKey()).size());
@@ -90,6 +94,17 @@ final class DrivenTask {
             task().add(partition, List.copyOf(records.subList(position, records.size())));
             return records.size();
         });
+        return process(nowMs, lag);
+    }
+
+    /** Passes the next record of a partition to the task and processes it. */
+    void stepOne(TopicPartition partition, long nowMs, InputLag lag) {
+        int position = positions.merge(partition, 1, Integer::sum) - 1;
+        task().add(partition, List.of(log.of(partition).get(position)));
+        process(nowMs, lag);
+    }
+
+    private boolean process(long nowMs, InputLag lag) {
         while (task().graph().isBackfilling()) {
             task().flush();
         }

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * #commitWhenTold} and {@link #commit}, results are combined as between two commits of an application. {@link #crash} drops
  * uncommitted work, like a killed process with exactly-once. Streams that join a table of classes wait for the commit, so that all
  * rows piped until then go first.
+ *
+ * <p>As in the test driver of Kafka Streams, an automatic commit also follows each record of a repartition topic. A topology with only
+ * the operators of the first release has one commit for all records that wait there.
  */
 public final class TopologyDriver implements AutoCloseable {
 

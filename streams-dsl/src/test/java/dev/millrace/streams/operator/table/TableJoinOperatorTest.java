@@ -105,7 +105,7 @@ class TableJoinOperatorTest {
                 1);
         test.put("left", "k", "a");
         test.put("left", "k", "b");
-        assertThat(test.changes()).containsExactly("a+a=1", "a+a=0", "b+a=0", "b+b=1");
+        assertThat(test.changes()).containsExactly("a+a=1", "a+a=0", "b+a=1", "b+a=0", "b+b=1");
     }
 
     @Test
@@ -119,7 +119,7 @@ class TableJoinOperatorTest {
         test.start(counts, 1);
         test.put("left", "k", "a");
         test.put("left", "k", null);
-        assertThat(test.changes()).containsExactly("a+aa=1", "a+aa=0");
+        assertThat(test.changes()).containsExactly("a+aa=1", "a+aa=1", "a+aa=0");
     }
 
     @Test
