@@ -18,8 +18,12 @@ public sealed interface ForeignKeyStep extends Step {
         }
     }
 
-    /** Sends responses. Its parents are the topic of the requests and the right table. */
-    record Respond(ForeignKey join, StoreSpec subscriptions) implements ForeignKeyStep {
+    /**
+     * Sends responses. Its parents are the topic of the requests and the right table.
+     *
+     * @param selfJoin whether that is the left table too
+     */
+    record Respond(ForeignKey join, StoreSpec subscriptions, boolean selfJoin) implements ForeignKeyStep {
 
         /** Names the committed number of requests that a task has sent to itself and has yet to process. */
         public static final char DEFERRED_TAG = '+';

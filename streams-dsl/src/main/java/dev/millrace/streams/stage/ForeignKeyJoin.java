@@ -69,7 +69,10 @@ record ForeignKeyJoin<K>(
                 graph.add(name + "-subscribe", new ForeignKeyStep.Subscribe(join, subscriptions), rows.node());
         PlanNode requests = graph.through(subscribe, Step.Sink.ofMessages(join.requestTopic()));
         PlanNode respond = graph.add(
-                name + "-respond", new ForeignKeyStep.Respond(join, subscriptions), requests, partners.node());
+                name + "-respond",
+                new ForeignKeyStep.Respond(join, subscriptions, rows.node().equals(partners.node())),
+                requests,
+                partners.node());
         PlanNode deferred = graph.add(name + "-deferred", new Step.SideStream(Side.DEFERRED), respond);
         graph.add(name + "-deferred-sink", Step.Sink.ofMessages(join.requestTopic()), deferred);
         PlanNode responses = graph.through(respond, Step.Sink.ofMessages(join.responseTopic()));

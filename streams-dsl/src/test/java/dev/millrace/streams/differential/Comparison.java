@@ -47,8 +47,8 @@ final class Comparison {
     private Comparison() {}
 
     /** Asserts equal output, and returns the number of its records. */
-    static int run(Operation root, int depth, boolean cached, long seed) {
-        return run(root, depth, cached, seed, (ours, theirs, run) -> assertThat(ours.toString())
+    static int run(Operation root, int depth, Mode mode, long seed) {
+        return run(root, depth, mode, seed, (ours, theirs, run) -> assertThat(ours.toString())
                 .as(run)
                 .isEqualTo(theirs.toString()));
     }
@@ -59,20 +59,23 @@ final class Comparison {
         void verify(List<Item> ours, List<Item> theirs, String run);
     }
 
-    static int run(Operation root, int depth, boolean cached, long seed, Check check) {
+    static int run(Operation root, int depth, Mode mode, long seed, Check check) {
         var settings = new HashMap<>(SETTINGS);
-        settings.put("statestore.cache.max.bytes", cached ? 1 << 20 : 0);
+        if (!mode.cached()) {
+            settings.put("statestore.cache.max.bytes", 0);
+        }
         var ours = new StreamsBuilder();
         var theirs = new org.apache.kafka.streams.StreamsBuilder();
-        var topology = new RandomTopology(Sources.of(ours), root, depth, seed);
-        var twin = new RandomTopology(Sources.of(theirs), root, depth, seed);
+        var topology = new RandomTopology(Sources.of(ours), root, depth, mode, seed);
+        var twin = new RandomTopology(Sources.of(theirs), root, depth, mode, seed);
         List<Item> input = input(twin.topics, twin.random);
         List<Item> expected = runKafka(theirs.build(), settings, input);
         for (boolean crashes : List.of(false, true)) {
             check.verify(
-                    runOurs(ours.build(), settings, input, crashes, topology.random),
+                    runOurs(ours.build(), settings, mode, input, crashes, topology.random),
                     expected,
-                    "seed %d, depth %d, crashes %s: %s over %s".formatted(seed, depth, crashes, topology, input));
+                    "seed %d, depth %d, %s, crashes %s: %s over %s"
+                            .formatted(seed, depth, mode, crashes, topology, input));
         }
         return expected.size();
     }
@@ -95,9 +98,16 @@ final class Comparison {
     }
 
     private static List<Item> runOurs(
-            Topology topology, Map<String, Object> settings, List<Item> input, boolean crashes, Random random) {
+            Topology topology,
+            Map<String, Object> settings,
+            Mode mode,
+            List<Item> input,
+            boolean crashes,
+            Random random) {
         try (var driver = new TopologyDriver(topology, settings, 1)) {
-            driver.commitWhenTold();
+            if (!mode.autoCommit()) {
+                driver.commitWhenTold();
+            }
             for (Item item : input) {
                 driver.createInputTopic(item.topic(), TEXT.serializer(), NUMBER.serializer())
                         .pipeInput(item.key(), item.value(), item.timestampMs());

@@ -18,16 +18,21 @@ final class JoinOperations {
                 Operation.stream("global leftJoin", in -> in.stream()
                         .leftJoin(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
                 Operation.stream("stream join", in -> in.stream().join(in.stream(), Functions::combine, windows(in))),
-                Operation.stream("stream leftJoin", in -> in.stream()
-                        .leftJoin(
-                                in.stream(),
-                                Functions::combine,
-                                windows(in),
-                                StreamJoined.<String, Integer, Integer>as(in.name())
-                                        .withName(in.name()))),
                 Operation.stream(
-                        "stream outerJoin", in -> in.stream().outerJoin(in.stream(), Functions::combine, windows(in))),
-                Operation.stream("stream joined with itself", JoinOperations::selfJoin),
+                        "stream leftJoin",
+                        in -> oneByOne(
+                                in,
+                                in.stream()
+                                        .leftJoin(
+                                                in.stream(),
+                                                Functions::combine,
+                                                windows(in),
+                                                StreamJoined.<String, Integer, Integer>as(in.name())
+                                                        .withName(in.name())))),
+                Operation.stream(
+                        "stream outerJoin",
+                        in -> oneByOne(in, in.stream().outerJoin(in.stream(), Functions::combine, windows(in)))),
+                Operation.stream("stream joined with itself", in -> oneByOne(in, selfJoin(in))),
                 Operation.stream("join with the stream's own aggregate", in -> {
                     KStream<String, Integer> stream = in.stream().repartition();
                     return stream.join(stream.groupByKey().reduce(Functions::combine), Functions::combine);
@@ -35,6 +40,11 @@ final class JoinOperations {
                 Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combine)),
                 Operation.stream("table leftJoin", in -> in.stream()
                         .leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));
+    }
+
+    /** One record may release results for the keys a, b and a. A cache sends these in the order of their first changes, and Kafka's of their last. */
+    private static KStream<String, Integer> oneByOne(RandomTopology in, KStream<String, Integer> results) {
+        return in.mode.cached() ? results.repartition() : results;
     }
 
     /** Keys stay, so that both sides arrive on one way. */

@@ -25,19 +25,41 @@ class RandomTopologiesTest {
     @ParameterizedTest
     @MethodSource("operations")
     void an_operator_on_its_own_gives_the_output_of_Kafka_Streams(Operation root) {
-        assertThat(compare(root, 1, false, 2)).as("records compared").isPositive();
+        assertThat(compare(root, 1, Mode.BATCHES, 2)).as("records compared").isPositive();
     }
 
     @ParameterizedTest
     @MethodSource("operations")
     @Tag("long")
     void a_tree_of_operators_gives_the_output_of_Kafka_Streams(Operation root) {
-        assertThat(compare(root, 2, false, 6) + compare(root, 3, false, 3) + compare(root, 4, false, 1))
+        assertThat(compare(root, 2, Mode.BATCHES, 6)
+                        + compare(root, 3, Mode.BATCHES, 3)
+                        + compare(root, 4, Mode.BATCHES, 1))
                 .as("records compared")
                 .isPositive();
     }
 
-    /** With caches, the order in which several stores are flushed is not defined, so these run alone. */
+    @ParameterizedTest
+    @MethodSource("operations")
+    @Tag("long")
+    void the_output_is_that_of_Kafka_Streams_with_the_default_caches_and_commits(Operation root) {
+        assertThat(compare(root, 1, Mode.DEFAULTS, 1) + compare(root, 2, Mode.DEFAULTS, 1))
+                .as("records compared")
+                .isPositive();
+    }
+
+    static Stream<Operation> foreignKeyJoins() {
+        return operations().filter(each -> each.name().startsWith("foreign-key"));
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("foreignKeyJoins")
+    @Tag("long")
+    void a_foreign_key_join_of_any_tables_gives_the_output_of_Kafka_Streams(Operation root) {
+        assertThat(compare(root, 2, Mode.UNCACHED, 3)).as("records compared").isPositive();
+    }
+
+    /** A cache combines the records of a batch from a repartition topic, so these run alone. */
     static Stream<Operation> operationsOfTables() {
         return operations().filter(each -> each.name().matches("(named toTable|table|foreign-key).*"));
     }
@@ -46,14 +68,16 @@ class RandomTopologiesTest {
     @MethodSource("operationsOfTables")
     @Tag("long")
     void an_operator_of_tables_gives_the_output_of_Kafka_Streams_with_caches_too(Operation root) {
-        assertThat(compare(root, 1, true, 2)).as("records compared").isPositive();
+        assertThat(compare(root, 1, Mode.CACHED_BATCHES, 2))
+                .as("records compared")
+                .isPositive();
     }
 
-    private static int compare(Operation root, int depth, boolean cached, int seeds) {
+    private static int compare(Operation root, int depth, Mode mode, int seeds) {
         var random = new Random(Objects.hash(FIRST_SEED, root.name(), depth));
         int records = 0;
         for (int run = 0; run < seeds * FACTOR; run++) {
-            records += Comparison.run(root, depth, cached, random.nextLong());
+            records += Comparison.run(root, depth, mode, random.nextLong());
         }
         return records;
     }

@@ -16,6 +16,7 @@ final class RandomTopology {
 
     static final String OUTPUT = "out";
 
+    final Mode mode;
     final Random random;
     final Sources sources;
     final List<String> topics = new ArrayList<>();
@@ -24,7 +25,8 @@ final class RandomTopology {
     private int depthLeft;
     private int names;
 
-    RandomTopology(Sources sources, Operation root, int depth, long seed) {
+    RandomTopology(Sources sources, Operation root, int depth, Mode mode, long seed) {
+        this.mode = mode;
         this.sources = sources;
         this.random = new Random(seed);
         this.depth = depth;
@@ -32,6 +34,10 @@ final class RandomTopology {
         KStream<String, Integer> result =
                 root.isTable() ? this.<KTable<String, Integer>>apply(root).toStream() : apply(root);
         result.to(OUTPUT);
+        if (mode.autoCommit()) {
+            // With only the operators of the first release, the driver commits all waiting records together.
+            sources.table("unused").toStream().to(OUTPUT);
+        }
     }
 
     KStream<String, Integer> stream() {

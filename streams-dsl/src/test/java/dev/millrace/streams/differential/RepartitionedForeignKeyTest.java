@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Compares the final tables of foreign-key joins whose left table is behind a repartition topic. {@code -Dseeds=N} runs N times as many.
  *
  * <p>The records on the way differ when one input changes a row twice. Kafka's driver runs all sub-topologies as one task, by event time, so the
- * response to the first change can arrive before the second change, and has a result. Here a task takes both changes first, and the response is stale.
+ * response to the first change can arrive before the second change, and has a result. In a batch, a task takes both changes first, and the response is stale.
  * Both engines drop a stale response, and on a broker either order can occur.
  *
  * <p>If the stale response is the deletion of an inner join's result and the row's last value has no partner either, Kafka Streams sends no deletion
@@ -39,7 +39,7 @@ class RepartitionedForeignKeyTest {
         var random = new Random(Long.getLong("seed", 1));
         int records = 0;
         for (int count = 0; count < SEEDS; count++) {
-            records += Comparison.run(root, 2, false, random.nextLong(), (ours, theirs, run) -> {
+            records += Comparison.run(root, 2, Mode.BATCHES, random.nextLong(), (ours, theirs, run) -> {
                 Map<String, Integer> joined = rows(ours, JOINED);
                 assertThat(joined).as(run).isEqualTo(join(rows(theirs, LEFT), rows(theirs, RIGHT), keepsLeft));
                 Map<String, Integer> expected = rows(theirs, JOINED);

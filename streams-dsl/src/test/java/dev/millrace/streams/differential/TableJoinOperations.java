@@ -14,7 +14,7 @@ import java.util.List;
  * <p>If both sides of a join derive from one table, Kafka Streams sends wrong old values, and an inner join misses deletions. So such joins are left
  * or outer joins here, and end in a stream. {@code TableCompositionsTest} covers the others.
  *
- * <p>The left table of a foreign-key join has no repartition topic before it. {@link RepartitionedForeignKeyTest} compares those joins.
+ * <p>In batches, the left table of a foreign-key join has no repartition topic before it. {@link RepartitionedForeignKeyTest} compares those joins.
  */
 final class TableJoinOperations {
 
@@ -32,14 +32,22 @@ final class TableJoinOperations {
                         .filterNot(Functions::passes, Materialized.as(in.name()))),
                 Operation.table("tables stored mapValues", in -> in.table()
                         .mapValues(Functions::changed, Materialized.as(in.name()))),
-                Operation.table("foreign-key join", in -> local(in, false)
+                Operation.table("foreign-key join", in -> left(in, false)
                         .join(in.table(), Functions::keyOf, Functions::combine)),
-                Operation.table("foreign-key leftJoin", in -> local(in, true)
+                Operation.table("foreign-key leftJoin", in -> left(in, true)
                         .leftJoin(
                                 in.table(),
                                 (key, value) -> Functions.keyOf(value + key.length()),
                                 Functions::combine,
                                 Materialized.as(in.name()))),
+                Operation.table("foreign-key join with itself", in -> {
+                    KTable<String, Integer> table = left(in, false);
+                    return in.random.nextBoolean()
+                            ? table.join(table, Functions::keyOf, Functions::combine)
+                            : table.leftJoin(table, Functions::keyOf, Functions::combine);
+                }),
+                Operation.table("foreign-key stored join", in -> left(in, false)
+                        .join(in.table(), Functions::keyOf, Functions::combine, Materialized.as(in.name()))),
                 Operation.table("grouped table aggregate", in -> grouped(in)
                         .aggregate(
                                 () -> null,
@@ -69,11 +77,14 @@ final class TableJoinOperations {
     }
 
     /**
-     * Returns a table that reads its topics directly.
+     * Returns the left table of a foreign-key join. In batches, it reads its topics directly.
      *
      * @param bursts whether a record may change a row twice. An inner join of Kafka Streams can then miss a deletion
      */
-    private static KTable<String, Integer> local(RandomTopology in, boolean bursts) {
+    private static KTable<String, Integer> left(RandomTopology in, boolean bursts) {
+        if (in.mode.autoCommit()) {
+            return in.table();
+        }
         return switch (in.random.nextInt(bursts ? 4 : 3)) {
             case 0 -> in.sources.table(in.topic());
             case 1 -> in.sources.table(in.topic()).filter(Functions::passes);

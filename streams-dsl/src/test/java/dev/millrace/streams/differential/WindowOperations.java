@@ -1,6 +1,7 @@
 package dev.millrace.streams.differential;
 
 import dev.millrace.streams.kstream.EmitStrategy;
+import dev.millrace.streams.kstream.KGroupedStream;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValue;
@@ -27,6 +28,9 @@ final class WindowOperations {
     private static final String RETENTION = "retention.ms";
     private static final String ON_DISK = "on-disk-";
     private static final long LONG_RETENTION_MS = 1_000_000;
+
+    /** Keeps windows open. A cache of Kafka Streams still shows windows that have expired from its store. */
+    private static final Duration LONG_GRACE = Duration.ofDays(1);
 
     private WindowOperations() {}
 
@@ -125,9 +129,14 @@ final class WindowOperations {
                 .withLoggingEnabled(Map.of(RETENTION, Long.toString(retentionMs)));
     }
 
+    /** A window that is reduced from a null has a deletion as its result, which only a cache of Kafka Streams leaves out. */
+    private static KGroupedStream<String, Integer> reducible(RandomTopology in) {
+        KStream<String, Integer> stream = in.stream();
+        return (in.mode.cached() ? stream.filter((key, value) -> value != null) : stream).groupByKey();
+    }
+
     private static TimeWindowedKStream<String, Integer> hopping(RandomTopology in) {
-        return in.stream()
-                .groupByKey()
+        return reducible(in)
                 .windowedBy(TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4))
                         .advanceBy(in.duration(2, 4)));
     }
@@ -139,11 +148,11 @@ final class WindowOperations {
     }
 
     private static KStream<String, Integer> joined(RandomTopology in) {
-        var windows = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4));
+        var windows = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.mode.cached() ? LONG_GRACE : in.duration(0, 4));
         KTable<Windowed<String>, Integer> left =
-                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
+                reducible(in).windowedBy(windows).reduce(Functions::combine);
         KTable<Windowed<String>, Integer> right =
-                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
+                reducible(in).windowedBy(windows).reduce(Functions::combine);
         return flatten(
                 in.random.nextBoolean()
                         ? left.join(right, Functions::combine)
@@ -155,13 +164,18 @@ final class WindowOperations {
                 .repartition()
                 .filter((key, value) -> value != null)
                 .groupByKey()
-                .windowedBy(SessionWindows.ofInactivityGapAndGrace(in.duration(1, 5), Duration.ofDays(1)));
-        return flatten(sessions.reduce(Functions::combine).join(sessions.reduce(Integer::max), Functions::combine));
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(in.duration(1, 5), LONG_GRACE));
+        KTable<Windowed<String>, Integer> left = sessions.reduce(Functions::combine);
+        KTable<Windowed<String>, Integer> right = sessions.reduce(Integer::max);
+        // With caches, both sides change within one commit, and an inner join of Kafka Streams misses deletions.
+        return flatten(
+                in.mode.cached() ? left.outerJoin(right, Functions::combine) : left.join(right, Functions::combine));
     }
 
     /** Only its retention keeps Kafka Streams from extending closed sessions, so it is exactly that of the open ones. */
     private static KStream<String, Integer> sessions(RandomTopology in, EmitStrategy strategy) {
-        var windows = SessionWindows.ofInactivityGapAndGrace(in.duration(1, 5), in.duration(0, 4));
+        var windows = SessionWindows.ofInactivityGapAndGrace(
+                in.duration(1, 5), in.mode.cached() && !strategy.finalOnly() ? LONG_GRACE : in.duration(0, 4));
         Materialized<String, Integer> store = Materialized.<String, Integer>as(
                         (strategy.finalOnly() ? ON_DISK : "") + in.name())
                 .withLoggingEnabled(

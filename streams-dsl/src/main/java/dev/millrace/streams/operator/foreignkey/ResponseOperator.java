@@ -10,6 +10,8 @@ import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.Side;
+import java.util.Arrays;
+import java.util.Objects;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,14 @@ final class ResponseOperator extends Operator {
         this.rightChanges = new Operator(setup) {
             @Override
             public void process(Object key, Object value, long timestampMs) {
-                publish(format.rightKeyBytes(key), value, Subscriptions.LOWEST_KEY, timestampMs);
+                processChange(key, value, null, timestampMs);
+            }
+
+            @Override
+            public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
+                // A changed row that is its own partner has sent a request, and the answer has the new value.
+                boolean skipsItself = step.selfJoin() && !Objects.equals(value, before);
+                publish(format.rightKeyBytes(key), value, Subscriptions.LOWEST_KEY, skipsItself, timestampMs);
             }
         };
     }
@@ -55,7 +64,7 @@ final class ResponseOperator extends Operator {
         if (request.reply() == Reply.UPDATE) {
             deferredCount.set(Math.max(0, deferredCount.get() - 1)); // With at-least-once, a request may come twice.
             TableLookup.Found row = rightRow(foreignKey);
-            publish(requireNonNull(foreignKey), row == null ? null : row.value(), request.rowKey(), timestampMs);
+            publish(requireNonNull(foreignKey), row == null ? null : row.value(), request.rowKey(), false, timestampMs);
             return;
         }
         if (foreignKey != null && request.subscribes()) {
@@ -80,14 +89,13 @@ final class ResponseOperator extends Operator {
     }
 
     /** Sends a right row to the subscribers from a key on. If they are too many for one step, a request continues with the others. */
-    private void publish(Bytes foreignKey, @Nullable Object value, Bytes first, long timestampMs) {
+    private void publish(Bytes foreignKey, @Nullable Object value, Bytes first, boolean skipsItself, long timestampMs) {
         Bytes bytes = format.rightValueBytes(value);
-        Bytes next = subscriptions.scan(
-                foreignKey,
-                first,
-                UPDATES_PER_STEP_MAX,
-                (rowKey, partition) ->
-                        forward(rowKey, new Response(partition, Reply.UPDATE, 0, foreignKey, bytes), timestampMs));
+        Bytes next = subscriptions.scan(foreignKey, first, UPDATES_PER_STEP_MAX, (rowKey, partition) -> {
+            if (!skipsItself || !Arrays.equals(rowKey, foreignKey.get())) {
+                forward(rowKey, new Response(partition, Reply.UPDATE, 0, foreignKey, bytes), timestampMs);
+            }
+        });
         if (next != null) {
             deferredCount.set(deferredCount.get() + 1);
             deferred.process(foreignKey.get(), Request.forUpdatesFrom(next), timestampMs);

@@ -59,9 +59,9 @@ final class ResultOperator extends ToTableOperator {
         }
         Object partner = format.readRightValue(response.value());
         if (value != null && (partner != null || left)) {
-            put(key, join(key, value, partner), timestampMs);
+            change(key, join(key, value, partner), timestampMs);
         } else if (response.reply() != Reply.QUIET_ANSWER || hasResult(key)) {
-            put(key, null, timestampMs);
+            change(key, null, timestampMs);
         }
     }
 

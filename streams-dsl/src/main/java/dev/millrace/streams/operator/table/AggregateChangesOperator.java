@@ -5,6 +5,7 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.state.StateEntry;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates the rows of a table by group: subtracts the old value of a change and adds the new one, in one update. */
@@ -13,18 +14,26 @@ final class AggregateChangesOperator extends StoredTable {
     private final ChangeFormat format;
     private final Fold adder;
     private final Fold subtractor;
+    private final BooleanSupplier mayBeReplay;
 
     AggregateChangesOperator(OperatorSetup setup, TableStep.AggregateChanges step) {
         super(setup, step.store());
         this.format = new ChangeFormat(setup, step.topic());
         this.adder = Fold.of(step.adder());
         this.subtractor = Fold.of(step.subtractor());
+        this.mayBeReplay = setup.replayCheck();
     }
 
     @Override
     public void process(Object key, Object value, long timestampMs) {
         ChangeFormat.Change change = format.read((byte[]) value);
-        StateEntry entry = store.findOrAdd(key, StateEntry.NO_WINDOW);
+        StateEntry entry = change.value() == null ? entryOf(key) : store.findOrAdd(key, StateEntry.NO_WINDOW);
+        if (entry == null) {
+            if (!isNeedlessDeletion(key, mayBeReplay)) {
+                put(key, null, timestampMs);
+            }
+            return;
+        }
         Object aggregate = store.value(entry);
         long newestMs = aggregate == null ? timestampMs : Math.max(timestampMs, entry.timestampMs());
         if (change.before() != null && aggregate != null) {
@@ -33,7 +42,8 @@ final class AggregateChangesOperator extends StoredTable {
         if (change.value() != null) {
             aggregate = apply(adder, key, change.value(), aggregate);
         }
-        store.update(entry, aggregate, newestMs);
+        // A cache of Kafka Streams gives a deletion the event time of its record.
+        store.update(entry, aggregate, aggregate == null && store.dirtyMax() > 0 ? timestampMs : newestMs);
     }
 
     /** If the policy skips a failure, the other value of the change still counts. */

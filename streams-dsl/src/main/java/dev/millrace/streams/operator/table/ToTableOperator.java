@@ -13,6 +13,9 @@ public class ToTableOperator extends StoredTable {
     /** Whether Kafka Streams would keep a store for this table. Without one, a filter after it sends more deletions. */
     private boolean materialized;
 
+    /** Whether changes bypass the cache on their way downstream, as they do in Kafka Streams if the table has no store. */
+    private boolean sendsAtOnce;
+
     private final BooleanSupplier mayBeReplay;
 
     protected ToTableOperator(OperatorSetup setup, TableStep.ToTable step) {
@@ -22,11 +25,29 @@ public class ToTableOperator extends StoredTable {
     }
 
     @Override
+    public void start() {
+        sendsAtOnce = !materialized;
+        if (sendsAtOnce) {
+            store.feed((entry, value, before) -> {});
+        }
+    }
+
+    @Override
     public void process(@Nullable Object key, @Nullable Object value, long timestampMs) {
         if (key == null) {
             context.droppedInvalid();
-        } else if (value != null || !materialized || !isNeedlessDeletion(key, mayBeReplay)) {
+        } else {
+            change(key, value, timestampMs);
+        }
+    }
+
+    /** Sets the value of a row, and has the change sent. */
+    protected final void change(Object key, @Nullable Object value, long timestampMs) {
+        if (value != null || !materialized || !isNeedlessDeletion(key, mayBeReplay)) {
             put(key, value, timestampMs);
+        }
+        if (sendsAtOnce) {
+            forwardChange(key, value, null, timestampMs);
         }
     }
 

@@ -11,8 +11,8 @@ import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of a store, and combines the changes of each row for the operators downstream until a flush. Without a cache, each change goes
- * downstream at once, and each record ends with a flush.
+ * Writes the rows of a store, and combines the changes of each row for the operators downstream until a flush, in the order of their last
+ * changes. Without a cache, each change goes downstream at once, and each record ends with a flush.
  */
 final class RowChanges {
 
@@ -50,11 +50,9 @@ final class RowChanges {
             downstream.accept(change);
             return;
         }
-        Change earlier = dirty.get(change.id);
+        Change earlier = dirty.remove(change.id);
         TimedRow before = earlier == null ? change.before : earlier.before;
-        if (before == null && change.after == null) {
-            dirty.remove(change.id);
-        } else {
+        if (before != null || change.after != null) {
             dirty.put(
                     change.id,
                     earlier == null ? change : new Change(change.id, before, change.after, change.timestampMs));
