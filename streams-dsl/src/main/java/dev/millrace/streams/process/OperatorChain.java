@@ -215,6 +215,15 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
+        boolean flushed = flushWithoutExpiry(timeIsUp);
+        if (flushed && !context.collector.isAtLeastOnce()) {
+            expire();
+        }
+        return flushed;
+    }
+
+    /** Sends all that a commit must include, and leaves expired state to a later flush. */
+    public boolean flushWithoutExpiry(BooleanSupplier timeIsUp) {
         long nowMs = context.wallClockMs();
         BooleanSupplier limit = releaseLimit(timeIsUp);
         for (Map.Entry<PlanNode, NodeSetup> node : nodes.entrySet()) {
@@ -224,9 +233,6 @@ public final class OperatorChain implements TaskGraph {
             }
         }
         watermarks.onFlushed();
-        if (!context.collector.isAtLeastOnce()) {
-            expire();
-        }
         context.commitRequested = false;
         return true;
     }

@@ -281,7 +281,10 @@ final class DrivenApplication {
         } while (requireNonNull(global).hasUnreadInput() || tasks.stream().anyMatch(DrivenTask::hasUnreadInput));
     }
 
-    /** Processes the new records one at a time, with a commit after each. */
+    /**
+     * Processes the new records one at a time, with a commit after each. No state expires in between: one input record may close a window
+     * on both sides of a join, through two repartition topics.
+     */
     private void takeTurns(InputLag lag) {
         requireNonNull(global).step(nowMs, lag);
         for (TopicPartition partition = turns.next(); partition != null; partition = turns.next()) {
@@ -290,7 +293,7 @@ final class DrivenApplication {
                     task.stepOne(partition, nowMs, lag);
                 }
             }
-            commitOnce();
+            commitOnce(chain -> chain.flushWithoutExpiry(() -> false));
         }
     }
 
@@ -305,9 +308,13 @@ final class DrivenApplication {
     }
 
     private void commitOnce() {
+        commitOnce(chain -> chain.flush(() -> false));
+    }
+
+    private void commitOnce(Predicate<OperatorChain> flush) {
         boolean flushed = true;
         for (DrivenTask task : tasks) {
-            flushed &= task.task().flush(() -> false);
+            flushed &= flush.test(task.chain());
         }
         if (!flushed) {
             return;
