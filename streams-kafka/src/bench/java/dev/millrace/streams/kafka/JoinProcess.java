@@ -18,7 +18,7 @@ public final class JoinProcess {
     enum Engine {
         KAFKA_STREAMS,
         OWN_DSL,
-        /** Without serdes, which costs a repartition topic for each side. */
+        /** Without serdes. Both sides are repartitioned, and each result carries its schema. */
         OWN_RECORDS
     }
 
