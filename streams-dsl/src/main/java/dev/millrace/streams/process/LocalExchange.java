@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -140,6 +141,16 @@ public final class LocalExchange {
             }
         }
         return false;
+    }
+
+    /** Returns whether a task reads a route whose writers have input left. After a crash, their records may be a replay. */
+    boolean awaitsWriters(StreamTask reader, List<StreamTask> tasks, InputLag lag) {
+        return reader.partitions().stream()
+                .map(partition -> lanes.get(partition.topic()))
+                .filter(Objects::nonNull)
+                .flatMap(lane -> tasks.stream()
+                        .filter(task -> lane.route.writers().contains(task.id().subTopology())))
+                .anyMatch(writer -> !writer.isCaughtUp(lag));
     }
 
     /** Ends the step that the readers have made within the steps of their writers. */

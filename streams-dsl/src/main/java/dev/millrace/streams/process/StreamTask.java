@@ -28,6 +28,9 @@ public final class StreamTask {
     private final InputMerge merge;
     private final Map<TopicPartition, InputQueue> byPartition = new HashMap<>();
 
+    /** Whether records that bypass their topic may still be a replay. */
+    boolean awaitsWriters;
+
     /**
      * Creates a task at its committed state.
      *
@@ -112,6 +115,11 @@ public final class StreamTask {
         }
     }
 
+    /** Returns whether neither the task nor the broker has a record left for it. */
+    boolean isCaughtUp(InputLag lag) {
+        return byPartition.values().stream().allMatch(queue -> queue.size() == 0 && !lag.isBehind(queue.partition));
+    }
+
     public int buffered(TopicPartition partition) {
         return queue(partition).size();
     }
@@ -128,9 +136,7 @@ public final class StreamTask {
      * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records or open calls
      */
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
-        if (graph.mayBeReplaying()
-                && byPartition.values().stream()
-                        .allMatch(queue -> queue.size() == 0 && !lag.isBehind(queue.partition))) {
+        if (graph.mayBeReplaying() && !awaitsWriters && isCaughtUp(lag)) {
             graph.onCaughtUp();
         }
         graph.beforeStep();

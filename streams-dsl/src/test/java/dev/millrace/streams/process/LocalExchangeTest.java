@@ -209,6 +209,19 @@ class LocalExchangeTest {
     }
 
     @Test
+    void a_reader_awaits_its_writers_while_they_have_input_left() {
+        countWords();
+        openAll();
+        StreamTask reader = tasks.get(tasks.size() - 1);
+        assertThat(exchange.awaitsWriters(reader, tasks, InputLag.NONE)).isFalse();
+        assertThat(exchange.awaitsWriters(
+                        reader, tasks, partition -> partition.topic().equals("in")))
+                .isTrue();
+        add("in", "k", "a");
+        assertThat(exchange.awaitsWriters(reader, tasks, InputLag.NONE)).isTrue();
+    }
+
+    @Test
     void both_sides_of_a_join_with_a_table_of_classes_have_a_route() {
         joinOrders();
         assertThat(routes()).hasSize(2).first().isEqualTo("app-customers-table-repartition");
