@@ -58,7 +58,7 @@ public final class EventClock {
     }
 
     /**
-     * Returns this clock as one that waits for the watermark.
+     * Returns a view of this clock that waits for the watermark.
      *
      * @param sources returns the {@linkplain Origin source time} of the current record, given its timestamp
      */

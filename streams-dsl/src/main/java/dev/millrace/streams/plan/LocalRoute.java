@@ -69,7 +69,7 @@ public record LocalRoute(String topic, Set<Integer> writers, Set<String> tables,
                     && !has(writer, StreamStep.RunProcessor.class);
         }
 
-        /** A writer that waits for the tables must not be one that loads them. */
+        /** A writer that loads tables must not wait for them. */
         private boolean feedsTable(SubTopology writer) {
             return onBroker(writer.sinkTopics()).stream().anyMatch(this::isTable)
                     || !Collections.disjoint(

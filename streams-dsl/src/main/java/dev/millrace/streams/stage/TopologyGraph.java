@@ -209,7 +209,7 @@ public final class TopologyGraph {
         changeTopic(source, RepartitionTopic::withReadFirst);
     }
 
-    /** Marks a repartition topic, given by its source, as one that the program has asked for. */
+    /** Marks the repartition topic of a source as explicit, so that no record bypasses it. */
     void markExplicit(PlanNode source) {
         changeTopic(source, RepartitionTopic::asExplicit);
     }
