@@ -52,24 +52,35 @@ public final class TestCluster implements AutoCloseable {
      * @param elsewhere its address; empty to start a broker here
      */
     public TestCluster(String elsewhere) {
+        this(elsewhere, Map.of());
+    }
+
+    /** Starts a broker here, with further settings. */
+    static TestCluster with(Map<String, String> settings) {
+        return new TestCluster("", settings);
+    }
+
+    private TestCluster(String elsewhere, Map<String, String> settings) {
         try {
             folder = Files.createTempDirectory("millrace-streams-");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        broker = elsewhere.isEmpty() ? Optional.of(start(folder)) : Optional.empty();
+        broker = elsewhere.isEmpty() ? Optional.of(start(folder, settings)) : Optional.empty();
         bootstrap = broker.map(Broker::bootstrapServers).orElse(elsewhere);
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
 
-    private static Broker start(Path folder) {
-        return Broker.start(BrokerConfig.parse(Map.of(
+    private static Broker start(Path folder, Map<String, String> own) {
+        var settings = new HashMap<>(Map.of(
                 "log.dirs", folder.resolve("data").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0",
                 "process.roles", "broker,controller",
                 "group.initial.rebalance.delay.ms", "0",
                 "offsets.topic.num.partitions", "3",
-                "transaction.state.log.num.partitions", "3")));
+                "transaction.state.log.num.partitions", "3"));
+        settings.putAll(own);
+        return Broker.start(BrokerConfig.parse(settings));
     }
 
     public String bootstrap() {

@@ -243,6 +243,7 @@ public final class StreamThread implements Runnable {
                     "Another process has joined the group with this one's identity: give each instance its own group.instance.id, if set, and don't copy state.dir.",
                     e);
         } catch (DeliveryException | KafkaException e) {
+            BrokerLimits.check(e);
             if (isBeyondRetry(e)) {
                 throw e;
             }

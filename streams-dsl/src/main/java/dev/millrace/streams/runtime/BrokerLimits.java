@@ -1,0 +1,34 @@
+package dev.millrace.streams.runtime;
+
+import dev.millrace.streams.errors.TopologyException;
+import java.util.Map;
+
+/** Recognizes the limits of the brokers that each further attempt to commit would exceed too. Any thread. */
+final class BrokerLimits {
+
+    /** By the text of the client's error. A transactional producer has no exception classes for them. */
+    private static final Map<String, String> MESSAGES = Map.of(
+            "The metadata field of the offset request was too large",
+            "The brokers refuse the clocks that a task commits with its offsets: "
+                    + "raise offset.metadata.max.bytes there, to 4096 or more.",
+            "The committing offset data size is not valid",
+            "The offsets of one thread are too large for the brokers: "
+                    + "raise max.message.bytes of the topic __consumer_offsets, or add threads.",
+            "The transaction timeout is larger than the maximum",
+            "The brokers refuse the timeout of the transactions: "
+                    + "raise transaction.max.timeout.ms there, or set a lower producer.transaction.timeout.ms.");
+
+    private BrokerLimits() {}
+
+    /** Throws a {@link TopologyException} with the remedy if a limit has caused the failure. */
+    static void check(RuntimeException failure) {
+        for (Throwable at = failure; at != null; at = at.getCause()) {
+            String text = String.valueOf(at.getMessage());
+            MESSAGES.forEach((error, message) -> {
+                if (text.contains(error)) {
+                    throw new TopologyException(message, failure);
+                }
+            });
+        }
+    }
+}
