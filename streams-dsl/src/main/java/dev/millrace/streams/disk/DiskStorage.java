@@ -10,6 +10,7 @@ import dev.millrace.streams.state.MemoryStorage;
 import dev.millrace.streams.state.Row;
 import dev.millrace.streams.state.TableStorage;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +46,12 @@ public final class DiskStorage implements TableStorage {
         this.task = task;
     }
 
-    /** Reads the folder, after closing its previous user. */
-    synchronized void load(@Nullable DiskStorage previous) {
+    /**
+     * Reads the folder, after closing its previous user.
+     *
+     * @param isOnlyCopy whether no topic has the rows, so that only damage is a reason to delete them
+     */
+    synchronized void load(@Nullable DiskStorage previous, boolean isOnlyCopy) {
         if (previous != null) {
             previous.closeBecause("another thread has taken it over");
         }
@@ -65,12 +70,24 @@ public final class DiskStorage implements TableStorage {
                 clear();
             }
         } catch (IOException | StorageFailure e) {
+            if (isOnlyCopy && !isDamage(e)) {
+                close();
+                throw new StreamsException(
+                        "The local state in " + folder + " can't be opened (" + e.getMessage()
+                                + "): free some space and check its permissions, or delete the folder to start with an empty store.",
+                        e);
+            }
             LOG.warn(
                     "Local state is damaged and is rebuilt from its changelog, if it has one: folder={} cause={}",
                     folder,
                     e.getMessage());
             clear();
         }
+    }
+
+    /** Tells wrong content from a failure of the file system, such as a full disk or too many open files. */
+    private static boolean isDamage(Exception cause) {
+        return cause instanceof StorageFailure failure ? failure.corruption : !(cause instanceof FileSystemException);
     }
 
     @Override

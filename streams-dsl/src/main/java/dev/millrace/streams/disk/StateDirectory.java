@@ -54,11 +54,15 @@ public final class StateDirectory {
 
     /** Opens the table of a changelog partition. A thread that hangs while its task moves to another one loses the table here. */
     public DiskStorage open(String changelog, TaskId task) {
-        Path folder = root.resolve("tables").resolve(changelog + "-" + task.partition());
+        return open(changelog, task, false);
+    }
+
+    private DiskStorage open(String name, TaskId task, boolean isOnlyCopy) {
+        Path folder = root.resolve("tables").resolve(name + "-" + task.partition());
         var storage = new DiskStorage(folder, budget, task);
         // A later user waits at this lock until all earlier ones are closed.
         synchronized (storage) {
-            storage.load(register(folder, storage));
+            storage.load(register(folder, storage), isOnlyCopy);
         }
         return storage;
     }
@@ -70,7 +74,7 @@ public final class StateDirectory {
 
     /** Opens the table of a store without a changelog. No topic has a tilde in its name. */
     public DiskStorage openUnlogged(String store, TaskId task) {
-        return open(URLEncoder.encode(store, StandardCharsets.UTF_8) + "~unlogged", task);
+        return open(URLEncoder.encode(store, StandardCharsets.UTF_8) + "~unlogged", task, true);
     }
 
     /** Opens the global table of a topic. It belongs to no task that an assignment knows. */

@@ -217,6 +217,33 @@ class StateDirectoryTest {
         assertThat(root.toFile().list()).containsExactly("tables");
     }
 
+    @Test
+    void a_table_without_a_changelog_stays_while_it_cannot_be_opened() throws IOException {
+        fill(directory(TIGHT).openUnlogged("counts", TASK)).close();
+        Path lock = root.resolve("tables/counts~unlogged-1/rocksdb/LOCK");
+        Files.delete(lock);
+        Files.createDirectory(lock); // RocksDB fails to write, as on a full disk.
+        StateDirectory directory = directory(TIGHT);
+
+        assertThatThrownBy(() -> directory.openUnlogged("counts", TASK)).hasMessageContaining("can't be opened");
+
+        Files.delete(lock);
+        try (DiskStorage again = directory.openUnlogged("counts", TASK)) {
+            assertThat(again.get(bytes("1000"))).isEqualTo(bytes("v"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({ROOMY + ",snapshot", TIGHT + ",.sst"})
+    void a_damaged_table_without_a_changelog_opens_empty(long heapBytes, String file) throws IOException {
+        fill(directory(heapBytes).openUnlogged("counts", TASK)).close();
+        damage(file, 10);
+
+        try (DiskStorage storage = directory(heapBytes).openUnlogged("counts", TASK)) {
+            assertThat(storage.checkpoint()).isNull();
+        }
+    }
+
     private StateDirectory directory(long heapBytes) {
         return new StateDirectory(root, new MemoryBudget(ROOMY, heapBytes));
     }
