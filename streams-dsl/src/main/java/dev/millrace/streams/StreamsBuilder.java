@@ -127,7 +127,7 @@ public final class StreamsBuilder {
         return TypedSources.globalTable(graph, topic, keyClass, valueClass, materialized);
     }
 
-    /** Reads a topic as a global table whose keys are a part of the values. Name the store differently when the function changes. */
+    /** Reads a topic as a global table whose keys are a part of the values. */
     public <K, V> GlobalKTable<K, V> globalTable(
             String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
         return globalTable(topic, valueClass, key, Materialized.with(null, null));

@@ -2,6 +2,7 @@ package dev.millrace.streams.plan;
 
 import dev.millrace.streams.kstream.TimestampExtractor;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,13 @@ public sealed interface Step
     /** Starts a stream of the records that its parent can't use. */
     record SideStream(Side side) implements Step {}
 
-    /** Keeps the latest value of each key of a topic, on each instance. It has no child. */
-    record GlobalTable(String topic, StoreSpec store) implements Step {
+    /**
+     * Keeps the latest value of each key of a topic, on each instance. It has no child.
+     *
+     * @param keyOfValue null if the table has the keys of the topic
+     */
+    record GlobalTable(
+            String topic, StoreSpec store, @Nullable UnaryOperator<Object> keyOfValue) implements Step {
 
         @Override
         public List<StoreSpec> stores() {

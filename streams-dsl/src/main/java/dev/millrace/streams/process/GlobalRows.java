@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.operator.TableLookup;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.state.ByteTable;
 import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.KeyRange;
@@ -14,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -29,17 +32,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A row is the timestamp, the number of headers, the name and value of each with their lengths, and the value.
  */
-final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Object> {
+public final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Object> {
 
     private final String topic;
+    private final @Nullable UnaryOperator<Object> keyOfValue;
     private final ByteTable rows;
     private final Serializer<Object> keySerializer;
     private final Deserializer<?> keyDeserializer;
     private final Deserializer<?> valueDeserializer;
 
+    /** @param table a node with a {@link Step.GlobalTable} */
     @SuppressWarnings("unchecked") // The API has checked the types.
-    GlobalRows(String topic, ByteTable rows, Serde<?> keySerde, Serde<?> valueSerde) {
-        this.topic = topic;
+    public GlobalRows(PlanNode table, ByteTable rows, Defaults defaults) {
+        var step = (Step.GlobalTable) table.step();
+        Serde<?> keySerde = defaults.keySerde(step.store().keySerde());
+        Serde<?> valueSerde = defaults.forInput(step.store().valueSerde(), false, table.name());
+        this.topic = step.topic();
+        this.keyOfValue = step.keyOfValue();
         this.rows = rows;
         this.keySerializer = (Serializer<Object>) keySerde.serializer();
         this.keyDeserializer = keySerde.deserializer();
@@ -64,6 +73,15 @@ final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Object, Obj
 
     void delete(Object key) {
         rows.restore(keySerializer.serialize(topic, key), null);
+    }
+
+    /** Returns whether a row that an earlier program has stored would get the same key again. Throws the failures of its serde and function. */
+    public boolean keepsKey(Row row) {
+        if (keyOfValue == null) {
+            return true;
+        }
+        Object value = read(requireNonNull(row.value())).value();
+        return Arrays.equals(row.key(), keySerializer.serialize(topic, keyOfValue.apply(value)));
     }
 
     @Override

@@ -193,14 +193,8 @@ final class NodeSetup implements OperatorSetup {
 
     @Override
     public GlobalRows globalTable(PlanNode table) {
-        var step = (Step.GlobalTable) table.step();
-        StoreSpec store = step.store();
-        Defaults defaults = blueprint.defaults();
-        return new GlobalRows(
-                step.topic(),
-                blueprint.globalStores().apply(store).rows(),
-                defaults.keySerde(store.keySerde()),
-                defaults.forInput(store.valueSerde(), false, table.name()));
+        StoreSpec store = ((Step.GlobalTable) table.step()).store();
+        return new GlobalRows(table, blueprint.globalStores().apply(store).rows(), blueprint.defaults());
     }
 
     @Override

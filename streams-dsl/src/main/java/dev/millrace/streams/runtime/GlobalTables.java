@@ -6,6 +6,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.process.GlobalRows;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.process.TaskGraph;
@@ -64,6 +65,7 @@ final class GlobalTables implements GlobalState {
         for (PlanNode node : nodes.nodes()) {
             if (node.step() instanceof Step.GlobalTable step) {
                 LocalGlobalTable table = open(step);
+                table.checkKeys(new GlobalRows(node, table.store.rows(), blueprint.defaults())::keepsKey);
                 table.resume(extents, System.currentTimeMillis()).forEach(consumer::seek);
                 shared.put(step.store().name(), table.store);
             }
@@ -106,6 +108,11 @@ final class GlobalTables implements GlobalState {
                             Comparator.comparingLong(table -> table.store.rows().heapBytes()))
                     .checkpoint(nowMs, true);
         }
+    }
+
+    @Override
+    public void onLoadEnd(TopicPartition partition, long records) {
+        tables.forEach(table -> table.onLoadEnd(partition, System.currentTimeMillis()));
     }
 
     @Override

@@ -1,13 +1,20 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.disk.DiskStorage;
+import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.state.ChangelogExtent;
 import dev.millrace.streams.state.Checkpoint;
+import dev.millrace.streams.state.Cursor;
 import dev.millrace.streams.state.GlobalStore;
+import dev.millrace.streams.state.KeyRange;
+import dev.millrace.streams.state.Row;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class LocalGlobalTable implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalGlobalTable.class);
+
+    private static final int CHECKED_ROWS_MAX = 100;
 
     final GlobalStore store;
     private final String topic;
@@ -30,6 +39,35 @@ final class LocalGlobalTable implements AutoCloseable {
         this.topic = topic;
         this.storage = storage;
         this.store = new GlobalStore(name, layout, storage);
+    }
+
+    /** Deletes the stored rows if the program gives one of the first another key. Nothing else shows a changed function. */
+    void checkKeys(Predicate<Row> keepsKey) {
+        String conflict = keyConflict(keepsKey);
+        if (conflict != null) {
+            clear(conflict);
+        }
+    }
+
+    private @Nullable String keyConflict(Predicate<Row> keepsKey) {
+        try (Cursor rows = storage.scan(KeyRange.ALL, true)) {
+            int left = CHECKED_ROWS_MAX;
+            for (Row row = rows.next(); row != null && left-- > 0; row = rows.next()) {
+                if (!keepsKey.test(row)) {
+                    return "the function for its keys has changed";
+                }
+            }
+            return null;
+        } catch (DeliveryException | RetriableException e) {
+            throw e; // The files or the schema registry have failed, and not the program.
+        } catch (RuntimeException e) {
+            return "the program fails on a stored row (" + e + ")";
+        }
+    }
+
+    private void clear(String reason) {
+        LOG.warn("A global table is read again in full: topic={} reason={}", topic, reason);
+        storage.clear();
     }
 
     /**
@@ -63,8 +101,7 @@ final class LocalGlobalTable implements AutoCloseable {
                     checkpoint.at(offsets.getOrDefault(each.getKey().partition(), 0L));
             String conflict = each.getValue().conflictWith(ofPartition, store.layout(), wallClockMs);
             if (conflict != null) {
-                LOG.warn("A global table is read again in full: topic={} reason={}", topic, conflict);
-                storage.clear();
+                clear(conflict);
                 return Map.of();
             }
         }
@@ -80,10 +117,20 @@ final class LocalGlobalTable implements AutoCloseable {
                 store.advance(partition.partition(), offset);
             }
         });
-        boolean busy = store.offsetSum() - checkpointSum >= LocalTables.BUSY_TAIL_MIN;
-        if (wallClockMs - checkpointAtMs >= (busy ? intervalMs : LocalTables.REFRESH_INTERVAL_MS)) {
+        if (wallClockMs - checkpointAtMs >= (isBusy() ? intervalMs : LocalTables.REFRESH_INTERVAL_MS)) {
             checkpoint(wallClockMs, false);
         }
+    }
+
+    /** Saves a long load, whose packed rows would take several times the memory from the first look-up on. */
+    void onLoadEnd(TopicPartition partition, long wallClockMs) {
+        if (partition.topic().equals(topic) && isBusy()) {
+            checkpoint(wallClockMs, false);
+        }
+    }
+
+    private boolean isBusy() {
+        return store.offsetSum() - checkpointSum >= LocalTables.BUSY_TAIL_MIN;
     }
 
     void checkpoint(long wallClockMs, boolean evict) {

@@ -12,10 +12,8 @@ import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.plan.StreamStep;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.stored.KeyTypes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -36,20 +34,20 @@ record GlobalTableStage<K, V>(
         PlanNode source = graph.add(sourceName, new Step.Source(List.of(topic), keys, values, ANY_TIME));
         var store = new StoreSpec(storeName, keys, values, null, false, Map.of(), false);
         return new GlobalTableStage<>(
-                graph, graph.add(name, new Step.GlobalTable(topic, store), source), materialized.storeName());
+                graph, graph.add(name, new Step.GlobalTable(topic, store, null), source), materialized.storeName());
     }
 
     /**
      * Adds a table that is read as classes.
      *
-     * @param keyOrigin the class that the keys are taken from; rows that were stored for another one are read again
+     * @param keyClass that of the topic's keys; null if the keys are taken from the values
      */
     static <S, K, V> GlobalTableStage<K, V> addTyped(
             TopologyGraph graph,
             String topic,
             Consumed<S, V> consumed,
             KeyValueMapper<S, V, K> keys,
-            Class<?> keyOrigin,
+            @Nullable Class<?> keyClass,
             @Nullable String storeName) {
         String name = topic + "-global";
         if (graph.hasOperator(name)) {
@@ -59,7 +57,8 @@ record GlobalTableStage<K, V>(
         PlanNode source = graph.add(
                 name + "-source",
                 new Step.Source(List.of(topic), consumed.keySerde(), consumed.valueSerde(), ANY_TIME));
-        PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
+        KeyValueMapper<Object, Object, Object> mapper = Erased.mapper(keys);
+        PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(mapper), source);
         var store = new StoreSpec(
                 storeName != null ? storeName : name,
                 InferredSerde.placeholder(),
@@ -68,14 +67,9 @@ record GlobalTableStage<K, V>(
                 false,
                 Map.of(),
                 false,
-                layoutOf(keyOrigin));
-        return new GlobalTableStage<>(graph, graph.add(name, new Step.GlobalTable(topic, store), keyed), storeName);
-    }
-
-    /** The components count too, since the key may be one of them, and has other bytes as an int than as a long. */
-    private static String layoutOf(Class<?> keyOrigin) {
-        int types = Objects.hash(KeyTypes.fingerprint(keyOrigin), Arrays.toString(keyOrigin.getRecordComponents()));
-        return keyOrigin.getName() + "-" + Integer.toHexString(types);
+                keyClass == null ? "keys-of-values" : keyClass.getName() + "-" + KeyTypes.fingerprint(keyClass));
+        var table = new Step.GlobalTable(topic, store, keyClass == null ? value -> mapper.apply("", value) : null);
+        return new GlobalTableStage<>(graph, graph.add(name, table, keyed), storeName);
     }
 
     /** Returns the node of a table that the program passes to an operator of the graph. */

@@ -74,7 +74,7 @@ public final class TypedSources {
             Materialized<K, V> materialized) {
         Consumed<String, V> read = withoutKeys(valueClass, Consumed.with(null, materialized.valueSerde()));
         return GlobalTableStage.addTyped(
-                graph, topic, read, valueKeys(topic, keyOfValue), valueClass, materialized.storeName());
+                graph, topic, read, valueKeys(topic, keyOfValue), null, materialized.storeName());
     }
 
     private static <K, V> KeyValueMapper<K, V, K> topicKeys(String topic, Class<V> valueClass) {
