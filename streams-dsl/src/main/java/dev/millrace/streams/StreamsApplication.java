@@ -1,6 +1,8 @@
 package dev.millrace.streams;
 
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.disk.LocalState;
+import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.process.Counters;
@@ -9,9 +11,7 @@ import dev.millrace.streams.runtime.DslFrontEnd;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.InputProgress;
-import dev.millrace.streams.runtime.LocalState;
 import dev.millrace.streams.runtime.Preloading;
-import dev.millrace.streams.runtime.ProcessIdentity;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.ThreadStatus;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication.Event;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.process.Counters;
@@ -13,7 +14,6 @@ import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.GlobalState;
 import dev.millrace.streams.runtime.GlobalThread;
 import dev.millrace.streams.runtime.InputWatcher;
-import dev.millrace.streams.runtime.ProcessIdentity;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.TickingClock;
 import dev.millrace.streams.runtime.TopicSetup;

@@ -1,10 +1,10 @@
 package dev.millrace.streams.disk;
 
-import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
-import dev.millrace.streams.state.TableStorage;
+import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
+import dev.millrace.streams.state.table.TableStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.millrace.streams.disk;
 
-import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.state.MemoryStorage;
+import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.MemoryStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-/** Owns the files of local state: a folder per changelog partition, with a snapshot or a RocksDB database. */
+/** Owns the files of local state: the identity of the process, and a folder per changelog partition with a snapshot or a RocksDB database. */
 @IoShell
 package dev.millrace.streams.disk;
 

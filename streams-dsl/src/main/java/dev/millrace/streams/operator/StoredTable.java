@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.plan.StoreSpec;
-import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.TaskStore;
+import dev.millrace.streams.state.table.KeyRange;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -2,6 +2,8 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.process.progress.OffsetMetadata;
+import dev.millrace.streams.process.progress.Watermarks;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -7,6 +7,7 @@ import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.stored.KeyTypes;
 import java.util.List;

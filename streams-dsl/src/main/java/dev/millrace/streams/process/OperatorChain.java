@@ -10,11 +10,12 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
+import dev.millrace.streams.process.progress.CommittedNumbers;
+import dev.millrace.streams.process.progress.TaskWatermarks;
 import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.TaskStore;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public final class OperatorChain implements TaskGraph {
     private final InternalTopics topics;
     private final CommittedNumbers numbers;
     private final Map<PlanNode, NodeSetup> nodes = new LinkedHashMap<>();
-    private final List<Operator> operators = new ArrayList<>();
+    private final Map<PlanNode, Operator> operators = new LinkedHashMap<>();
 
     /** Sources by the topic's name on the broker. */
     private final Map<String, SourceOperator> sources = new HashMap<>();
@@ -53,16 +54,17 @@ public final class OperatorChain implements TaskGraph {
             var setup = new NodeSetup(node, context, blueprint, task.tables(), numbers, nodes);
             Operator operator = setup.build();
             nodes.put(node, setup);
-            operators.add(operator);
+            operators.put(node, operator);
             if (node.step() instanceof Step.Source source) {
                 source.topics().forEach(topic -> sources.put(topics.physical(topic), (SourceOperator) operator));
             }
         }
-        this.callers = operators.stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
+        this.callers =
+                operators.values().stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
         this.backfills =
                 nodes.values().stream().flatMap(node -> node.backfills.stream()).toArray(Backfill[]::new);
         this.inputs = topics.inputPlan();
-        this.watermarks = new TaskWatermarks(task, nodes, topics, numbers);
+        this.watermarks = new TaskWatermarks(task.watermarks(), task.committed().keySet(), operators, topics, numbers);
         this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers, watermarks);
     }
 
@@ -110,7 +112,7 @@ public final class OperatorChain implements TaskGraph {
 
     /** Returns the stores of windowed aggregates, of any kind of windows. */
     public List<WindowQueries> windowStores() {
-        return operators.stream()
+        return operators.values().stream()
                 .filter(WindowQueries.class::isInstance)
                 .map(WindowQueries.class::cast)
                 .toList();
@@ -140,7 +142,7 @@ public final class OperatorChain implements TaskGraph {
     public void start() {
         lastRecordMs = context.wallClockMs();
         Arrays.stream(backfills).forEach(Backfill::start);
-        operators.forEach(Operator::start);
+        operators.values().forEach(Operator::start);
     }
 
     @Override
@@ -161,7 +163,7 @@ public final class OperatorChain implements TaskGraph {
             closing.onRecords();
         }
         context.betweenRecords();
-        operators.forEach(Operator::afterStep);
+        operators.values().forEach(Operator::afterStep);
         context.drops.maybeReport(context.taskId, nowMs);
     }
 
@@ -240,7 +242,7 @@ public final class OperatorChain implements TaskGraph {
     /** Deletes expired state. With at-least-once, that has to wait until the clocks are committed. */
     void expire() {
         if (!watermarks.isBehind()) {
-            operators.forEach(Operator::expire);
+            operators.values().forEach(Operator::expire);
         }
     }
 
@@ -256,6 +258,8 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public void close() {
-        operators.forEach(operator -> Utils.closeQuietly(operator::close, "an operator of task " + context.taskId));
+        operators
+                .values()
+                .forEach(operator -> Utils.closeQuietly(operator::close, "an operator of task " + context.taskId));
     }
 }

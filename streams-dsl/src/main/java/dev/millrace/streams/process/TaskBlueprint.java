@@ -2,7 +2,7 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.StoreSpec;
-import dev.millrace.streams.state.GlobalStore;
+import dev.millrace.streams.state.table.GlobalStore;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Function;

@@ -2,6 +2,8 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.InputRule;
+import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.state.RestorableStore;
 import java.util.List;
 import java.util.Map;

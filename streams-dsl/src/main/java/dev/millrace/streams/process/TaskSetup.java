@@ -2,7 +2,7 @@ package dev.millrace.streams.process;
 
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.WatermarkPlan;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.Tables;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;

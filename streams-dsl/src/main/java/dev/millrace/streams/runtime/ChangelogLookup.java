@@ -2,7 +2,7 @@ package dev.millrace.streams.runtime;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.state.ChangelogExtent;
+import dev.millrace.streams.state.table.ChangelogExtent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.state.ChangelogExtent;
 import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.table.ChangelogExtent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

@@ -11,7 +11,7 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.record.topic.TypedSerde;
-import dev.millrace.streams.state.GlobalStore;
+import dev.millrace.streams.state.table.GlobalStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

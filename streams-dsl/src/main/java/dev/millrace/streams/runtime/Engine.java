@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
+import dev.millrace.streams.disk.LocalState;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.errors.TopologyException;
@@ -17,6 +18,7 @@ import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
+import dev.millrace.streams.runtime.group.GroupView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.WatermarkPlan;
-import dev.millrace.streams.process.Backfills;
-import dev.millrace.streams.process.WatermarkTracker;
+import dev.millrace.streams.process.progress.Backfills;
+import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

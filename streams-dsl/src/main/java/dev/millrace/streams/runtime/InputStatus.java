@@ -1,14 +1,14 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.process.Watermarks;
+import dev.millrace.streams.process.progress.Watermarks;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
  * The latest findings of the {@link InputWatcher}.
  *
- * @param caughtUpMs see {@link dev.millrace.streams.process.CatchUp}; empty unless windows close by it
- * @param watermarks see {@link dev.millrace.streams.process.WatermarkTracker}
+ * @param caughtUpMs see {@link dev.millrace.streams.process.progress.CatchUp}; empty unless windows close by it
+ * @param watermarks see {@link dev.millrace.streams.process.progress.WatermarkTracker}
  * @param tablesLoading whether the tables that go first have yet to catch up with the start of this instance
  */
 record InputStatus(

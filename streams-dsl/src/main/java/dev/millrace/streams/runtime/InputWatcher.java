@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.TimePolicy;
-import dev.millrace.streams.process.CatchUp;
-import dev.millrace.streams.process.WatermarkTracker;
+import dev.millrace.streams.process.progress.CatchUp;
+import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,12 +2,12 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.disk.DiskStorage;
 import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.state.ChangelogExtent;
-import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.GlobalStore;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.table.ChangelogExtent;
+import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.GlobalStore;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,10 +1,10 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.disk.DiskStorage;
-import dev.millrace.streams.state.ByteTable;
-import dev.millrace.streams.state.ChangelogExtent;
-import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.state.TableOwner;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.ChangelogExtent;
+import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.TableOwner;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.runtime.group.Membership;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
-import dev.millrace.streams.process.Watermarks;
+import dev.millrace.streams.process.progress.Watermarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

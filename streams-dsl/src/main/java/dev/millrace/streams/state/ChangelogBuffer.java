@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Deletions. So a session is deleted only after the session that replaces it is safe.
  * </ol>
  */
-final class ChangelogBuffer {
+public final class ChangelogBuffer {
 
     private static final int KEYS_MAX = 10_000;
 
@@ -32,7 +32,7 @@ final class ChangelogBuffer {
         this(setup, setup.spec().cached() ? KEYS_MAX : 0);
     }
 
-    ChangelogBuffer(StoreSetup setup, int keysMax) {
+    public ChangelogBuffer(StoreSetup setup, int keysMax) {
         this.changelog = setup.changelog();
         this.keysMax = setup.spec().logged() ? keysMax : 0;
     }
@@ -42,7 +42,7 @@ final class ChangelogBuffer {
      *
      * @param added whether the key is known to have had no value, so that a deletion before the flush cancels the change
      */
-    void append(byte[] key, byte @Nullable [] value, long timestampMs, boolean added) {
+    public void append(byte[] key, byte @Nullable [] value, long timestampMs, boolean added) {
         if (keysMax == 0) {
             changelog.append(key, value, timestampMs);
             return;
@@ -58,7 +58,7 @@ final class ChangelogBuffer {
         }
     }
 
-    void flush() {
+    public void flush() {
         send(additions, false);
         send(changes, false);
         send(changes, true);

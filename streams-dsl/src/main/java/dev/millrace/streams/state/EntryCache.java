@@ -2,6 +2,12 @@ package dev.millrace.streams.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
+import dev.millrace.streams.state.table.TableOwner;
+import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

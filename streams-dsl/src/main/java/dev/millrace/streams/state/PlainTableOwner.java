@@ -1,5 +1,8 @@
 package dev.millrace.streams.state;
 
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.TableOwner;
+
 /** The owner of a table that holds all of its store's state. */
 public record PlainTableOwner(String name, String layout) implements TableOwner {
 

@@ -3,6 +3,10 @@ package dev.millrace.streams.state;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;

@@ -2,6 +2,7 @@ package dev.millrace.streams.state;
 
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.table.Tables;
 
 /**
  * The surroundings of a new store in a task.

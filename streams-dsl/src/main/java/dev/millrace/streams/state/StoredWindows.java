@@ -2,6 +2,9 @@ package dev.millrace.streams.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.MergedCursor;
+import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -4,6 +4,7 @@ import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.table.Tables;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;

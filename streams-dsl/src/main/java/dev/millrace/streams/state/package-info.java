@@ -1,4 +1,4 @@
-/** Owns the state of a task: tables of entries, and the format of their changes in the changelog. */
+/** Owns the stores of a task, their caches, and the format of their changes in the changelog. */
 @Deterministic
 package dev.millrace.streams.state;
 

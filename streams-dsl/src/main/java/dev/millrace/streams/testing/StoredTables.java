@@ -1,11 +1,11 @@
 package dev.millrace.streams.testing;
 
-import dev.millrace.streams.state.ByteTable;
-import dev.millrace.streams.state.Checkpoint;
-import dev.millrace.streams.state.MemoryStorage;
 import dev.millrace.streams.state.RestorableStore;
-import dev.millrace.streams.state.TableOwner;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.MemoryStorage;
+import dev.millrace.streams.state.table.TableOwner;
+import dev.millrace.streams.state.table.Tables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.state.ByteTable;
 import dev.millrace.streams.state.PlainTableOwner;
+import dev.millrace.streams.state.table.ByteTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.plan.TaskId;
-import dev.millrace.streams.state.ByteTable;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
-import dev.millrace.streams.state.TableOwner;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
+import dev.millrace.streams.state.table.TableOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

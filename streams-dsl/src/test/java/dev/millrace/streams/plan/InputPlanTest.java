@@ -8,7 +8,7 @@ import dev.millrace.streams.kstream.Joined;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Repartitioned;
-import dev.millrace.streams.process.CatchUp;
+import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -13,6 +13,7 @@ import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.TopologyPlan;
+import dev.millrace.streams.process.progress.CatchUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TimeWindowedKStream;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.process.WatermarkTracker;
+import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.millrace.streams.testing;
 
-import static dev.millrace.streams.process.WatermarkTracker.QUIET_MS;
+import static dev.millrace.streams.process.progress.WatermarkTracker.QUIET_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.StreamsBuilder;

@@ -1,6 +1,7 @@
 package dev.millrace.streams.kafka;
 
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.disk.LocalState;
 import dev.millrace.streams.disk.StateDirectory;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
 import dev.millrace.streams.kafka.node.NodeGraph;
@@ -14,7 +15,6 @@ import dev.millrace.streams.runtime.ClientSupplier;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.GlobalState;
-import dev.millrace.streams.runtime.LocalState;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;

@@ -2,14 +2,14 @@ package dev.millrace.streams.operator.foreignkey;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.state.ByteTable;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
 import dev.millrace.streams.state.PlainTableOwner;
 import dev.millrace.streams.state.RestorableStore;
-import dev.millrace.streams.state.Row;
 import dev.millrace.streams.state.SizedBytes;
 import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

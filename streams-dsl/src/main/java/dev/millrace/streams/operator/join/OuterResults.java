@@ -8,7 +8,7 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.state.DeadlineStore;
 import dev.millrace.streams.state.DeadlineStore.Deadline;
-import dev.millrace.streams.state.TimedRow;
+import dev.millrace.streams.state.segment.TimedRow;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;

@@ -8,8 +8,8 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.state.DeadlineStore.Deadline;
-import dev.millrace.streams.state.TimedCursor;
-import dev.millrace.streams.state.TimedRow;
+import dev.millrace.streams.state.segment.TimedCursor;
+import dev.millrace.streams.state.segment.TimedRow;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.millrace.streams.plan.Ranking;
 import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreSetup;
-import dev.millrace.streams.state.TableOwner;
+import dev.millrace.streams.state.table.TableOwner;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.millrace.streams.operator.rank;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.state.ByteTable;
 import dev.millrace.streams.state.ChangelogWriter;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
 import dev.millrace.streams.state.SizedBytes;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;

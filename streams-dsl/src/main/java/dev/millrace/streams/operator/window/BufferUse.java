@@ -2,9 +2,9 @@ package dev.millrace.streams.operator.window;
 
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.kstream.Suppressed;
-import dev.millrace.streams.state.SegmentedStore;
-import dev.millrace.streams.state.TimedCursor;
-import dev.millrace.streams.state.TimedRow;
+import dev.millrace.streams.state.segment.SegmentedStore;
+import dev.millrace.streams.state.segment.TimedCursor;
+import dev.millrace.streams.state.segment.TimedRow;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

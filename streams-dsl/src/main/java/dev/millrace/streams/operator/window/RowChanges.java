@@ -1,7 +1,7 @@
 package dev.millrace.streams.operator.window;
 
-import dev.millrace.streams.state.SegmentedStore;
-import dev.millrace.streams.state.TimedRow;
+import dev.millrace.streams.state.segment.SegmentedStore;
+import dev.millrace.streams.state.segment.TimedRow;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

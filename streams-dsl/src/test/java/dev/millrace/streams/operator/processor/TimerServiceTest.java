@@ -21,7 +21,7 @@ import dev.millrace.streams.processor.FixedKeyProcessor;
 import dev.millrace.streams.processor.FixedKeyProcessorContext;
 import dev.millrace.streams.processor.FixedKeyRecord;
 import dev.millrace.streams.processor.TimerStore;
-import dev.millrace.streams.state.GlobalStore;
+import dev.millrace.streams.state.table.GlobalStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

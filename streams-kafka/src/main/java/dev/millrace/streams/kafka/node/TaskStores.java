@@ -4,7 +4,7 @@ import dev.millrace.streams.kafka.lowering.NativeSteps;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.store.StoreReplacement;
 import dev.millrace.streams.state.RestorableStore;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.Tables;
 import java.io.File;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;

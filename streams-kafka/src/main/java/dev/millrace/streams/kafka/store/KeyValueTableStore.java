@@ -3,8 +3,8 @@ package dev.millrace.streams.kafka.store;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Tables;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -2,8 +2,8 @@ package dev.millrace.streams.kafka.store;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.Row;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.Row;
 import java.util.Arrays;
 import java.util.NoSuchElementException;
 import org.apache.kafka.common.utils.Bytes;

@@ -1,9 +1,9 @@
 package dev.millrace.streams.kafka.store;
 
-import dev.millrace.streams.state.SegmentLayout;
-import dev.millrace.streams.state.SegmentSearch;
-import dev.millrace.streams.state.Segments;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.segment.SegmentLayout;
+import dev.millrace.streams.state.segment.SegmentSearch;
+import dev.millrace.streams.state.segment.Segments;
+import dev.millrace.streams.state.table.Tables;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.NavigableSet;

@@ -1,8 +1,8 @@
 package dev.millrace.streams.kafka.store;
 
 import dev.millrace.streams.kafka.plan.KafkaInternals;
-import dev.millrace.streams.state.Segments;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.segment.Segments;
+import dev.millrace.streams.state.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -3,12 +3,12 @@ package dev.millrace.streams.kafka.store;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.DeliveryException;
-import dev.millrace.streams.state.ByteTable;
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
-import dev.millrace.streams.state.TableOwner;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
+import dev.millrace.streams.state.table.TableOwner;
+import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.millrace.streams.kafka.store;
 
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.streams.state.TimestampedBytesStore;

@@ -2,12 +2,12 @@ package dev.millrace.streams.kafka.store;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.state.Cursor;
-import dev.millrace.streams.state.KeyRange;
-import dev.millrace.streams.state.Row;
-import dev.millrace.streams.state.SegmentLayout;
-import dev.millrace.streams.state.Segments;
-import dev.millrace.streams.state.Tables;
+import dev.millrace.streams.state.segment.SegmentLayout;
+import dev.millrace.streams.state.segment.Segments;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
+import dev.millrace.streams.state.table.Row;
+import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

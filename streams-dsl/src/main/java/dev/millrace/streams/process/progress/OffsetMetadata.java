@@ -1,0 +1,86 @@
+package dev.millrace.streams.process.progress;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the highest event time of a partition, and the clocks of its task's operators, in the metadata of its committed offset, so that a restart
+ * treats the same records as late. The format is Kafka Streams': an application can move between the two. It is Base64 of a version byte and the
+ * time; version 2 adds a count and that many names, each with its length before it and a number after it.
+ */
+public final class OffsetMetadata {
+
+    private static final byte TIME_ONLY = 1;
+    private static final byte WITH_NUMBERS = 2;
+    private static final long UNKNOWN = -1;
+
+    private OffsetMetadata() {}
+
+    private record Content(long partitionTimeMs, Map<String, Long> numbers) {
+        static final Content NONE = new Content(UNKNOWN, Map.of());
+    }
+
+    public static String of(long partitionTimeMs) {
+        return of(partitionTimeMs, Map.of());
+    }
+
+    /** Returns the metadata with named numbers. The names are ASCII. */
+    static String of(long partitionTimeMs, Map<String, Long> numbers) {
+        int numbersBytes = numbers.keySet().stream()
+                .mapToInt(name -> Integer.BYTES + name.length() + Long.BYTES)
+                .sum();
+        ByteBuffer out = ByteBuffer.allocate(1 + Long.BYTES + (numbers.isEmpty() ? 0 : Integer.BYTES + numbersBytes));
+        out.put(numbers.isEmpty() ? TIME_ONLY : WITH_NUMBERS).putLong(partitionTimeMs);
+        if (!numbers.isEmpty()) {
+            out.putInt(numbers.size());
+            numbers.forEach((name, number) -> out.putInt(name.length())
+                    .put(name.getBytes(StandardCharsets.US_ASCII))
+                    .putLong(number));
+        }
+        return Base64.getEncoder().encodeToString(out.array());
+    }
+
+    /** Returns the event time, or -1 if the metadata holds none. */
+    public static long partitionTimeMs(@Nullable OffsetAndMetadata committed) {
+        return read(committed).partitionTimeMs();
+    }
+
+    static Map<String, Long> numbers(@Nullable OffsetAndMetadata committed) {
+        return read(committed).numbers();
+    }
+
+    private static Content read(@Nullable OffsetAndMetadata committed) {
+        if (committed == null || committed.metadata().isEmpty()) {
+            return Content.NONE;
+        }
+        try {
+            ByteBuffer in = ByteBuffer.wrap(Base64.getDecoder().decode(committed.metadata()));
+            byte version = in.get();
+            if (version != TIME_ONLY && version != WITH_NUMBERS) {
+                return Content.NONE;
+            }
+            long timeMs = in.getLong();
+            return new Content(timeMs, version == WITH_NUMBERS && in.hasRemaining() ? readNumbers(in) : Map.of());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException foreign) {
+            return Content.NONE;
+        }
+    }
+
+    private static Map<String, Long> readNumbers(ByteBuffer in) {
+        var numbers = new HashMap<String, Long>();
+        for (int left = in.getInt(); left > 0; left--) {
+            int length = in.getInt();
+            String name = StandardCharsets.UTF_8
+                    .decode(in.slice(in.position(), length))
+                    .toString();
+            numbers.put(name, in.position(in.position() + length).getLong());
+        }
+        return numbers;
+    }
+}

@@ -1,0 +1,321 @@
+package dev.millrace.streams.state.table;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ordered table of bytes. Changes stay in memory until a checkpoint, which the engine writes only when all of them are committed. After an
+ * abort the table is dropped, and a new one continues from the storage.
+ *
+ * <p>Arrays are shared, not copied: neither side may change them. The task's thread writes; any thread may read.
+ */
+public final class ByteTable {
+
+    /** The heap that a cached row takes besides the bytes of key and value. */
+    private static final int SLOT_BYTES = 112;
+
+    private static final int SORTED_NODE_BYTES = 40;
+
+    private final TableStorage storage;
+    private final TableOwner owner;
+    private final boolean cachesReads;
+    private Map<Slot, Slot> slots = new HashMap<>();
+    private List<Slot> changed = new ArrayList<>();
+    /** Rows from the changelog. They have no slots until the table is used, and a checkpoint before that writes them as they are. */
+    private PackedRows restored = new PackedRows();
+
+    /** Older than {@link #restored}, and newer than the storage. */
+    private @Nullable DetachedWrite detached;
+
+    /** Built by the first scan, and kept across checkpoints while scans go on: most tables are never scanned. */
+    private @Nullable SortedChanges sorted;
+
+    /**
+     * From this key on, {@link #sorted} has all rows, so that scans need no storage. Keys of windows begin with their segment of time, which
+     * puts the partners of a join here.
+     */
+    private byte[] residentFrom = KeyRange.ALL.from();
+
+    private long residentBytes;
+    private boolean scanned;
+
+    private byte[] floor = KeyRange.ALL.from();
+    private long slotBytes;
+
+    /** A key with its present value, which is null if the table has none. Equal by key. */
+    private static final class Slot implements Comparable<Slot> {
+        final byte[] key;
+        byte @Nullable [] value;
+        boolean changed;
+        /** Whether the storage has the key; null while that is unknown. */
+        @Nullable
+        Boolean stored;
+
+        Slot(byte[] key) {
+            this.key = key;
+        }
+
+        @Override
+        public int compareTo(Slot other) {
+            return Arrays.compareUnsigned(key, other.key);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Slot that && Arrays.equals(key, that.key);
+        }
+
+        /** The multiplier of {@link Arrays#hashCode} is too small for binary numbers, which would collide. */
+        @Override
+        public int hashCode() {
+            int hash = 1;
+            for (byte each : key) {
+                hash = hash * 0x01000193 + each;
+            }
+            return hash;
+        }
+    }
+
+    public ByteTable(TableStorage storage, TableOwner owner) {
+        this.storage = storage;
+        this.owner = owner;
+        this.cachesReads = !owner.hasCache();
+    }
+
+    public synchronized byte @Nullable [] get(byte[] key) {
+        unpack();
+        var probe = new Slot(key);
+        Slot slot = slots.get(probe);
+        if (slot != null) {
+            return slot.value;
+        }
+        byte[] value = storage.get(key);
+        if (cachesReads) {
+            probe.value = value;
+            probe.stored = value != null;
+            slots.put(probe, probe);
+            slotBytes += SLOT_BYTES + key.length + length(value);
+        }
+        return value;
+    }
+
+    /** Sets the value of a key. Null deletes it. */
+    public synchronized void put(byte[] key, byte @Nullable [] value) {
+        unpack();
+        var probe = new Slot(key);
+        Slot slot = slots.putIfAbsent(probe, probe);
+        if (slot == null) {
+            slot = probe;
+            slotBytes += SLOT_BYTES + key.length;
+        }
+        slotBytes += length(value) - length(slot.value);
+        slot.value = value;
+        if (!slot.changed) {
+            slot.changed = true;
+            changed.add(slot);
+        }
+        if (sorted != null) {
+            index(sorted, slot);
+        }
+    }
+
+    /** Does the same as {@link #put}, faster for many rows that are not read in between. */
+    public synchronized void restore(byte[] key, byte @Nullable [] value) {
+        if (isInUse()) {
+            put(key, value);
+        } else {
+            restored.add(key, value);
+        }
+    }
+
+    private void unpack() {
+        awaitDetached();
+        PackedRows rows = restored;
+        if (rows.size() > 0) {
+            restored = new PackedRows();
+            rows.unsorted().forEach(row -> put(row.key(), row.value()));
+            rows.release();
+        }
+    }
+
+    public synchronized Cursor scan(KeyRange range, boolean forward) {
+        unpack();
+        if (range.endsBefore(range.from())) {
+            return () -> null;
+        }
+        if (sorted == null) {
+            residentFrom = afterStoredKeys();
+            var built = new SortedChanges();
+            changed.forEach(slot -> index(built, slot));
+            sorted = built;
+        }
+        scanned = true;
+        if (isResident(range.from())) {
+            return sorted.scan(range, forward);
+        }
+        KeyRange stored = range.endsBefore(residentFrom) ? range : new KeyRange(range.from(), residentFrom);
+        return new MergedCursor(storage.scan(stored, forward), sorted.scan(range, forward), forward);
+    }
+
+    private byte[] afterStoredKeys() {
+        try (Cursor backward = storage.scan(KeyRange.ALL, false)) {
+            Row last = backward.next();
+            return last == null ? KeyRange.ALL.from() : Arrays.copyOf(last.key(), last.key().length + 1);
+        }
+    }
+
+    private boolean isResident(byte[] key) {
+        return Arrays.compareUnsigned(key, residentFrom) >= 0;
+    }
+
+    /** Lets the next checkpoint delete all lower keys. The store must not use them again. */
+    public synchronized void discardBelow(byte[] key) {
+        floor = key;
+    }
+
+    public synchronized long estimatedRows() {
+        unpack();
+        long rows = storage.estimatedRows();
+        for (Slot slot : changed) {
+            rows += (slot.value == null ? 0 : 1) - (isStored(slot) ? 1 : 0);
+        }
+        return Math.max(0, rows);
+    }
+
+    /** Returns an estimate of the heap that changes and cached rows take, including the owner's. The task's thread only. */
+    public synchronized long heapBytes() {
+        return slotBytes
+                + restored.heapBytes()
+                + (detached == null ? 0 : detached.heapBytes())
+                + residentBytes
+                + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES)
+                + owner.cachedBytes();
+    }
+
+    /**
+     * Writes all changes, which must be committed, to the storage.
+     *
+     * @param evict whether to free the memory of all rows too
+     */
+    public void checkpoint(Uuid topicId, long offset, long nowMs, boolean evict) {
+        // The owner runs outside the lock: queries take its locks first.
+        write(prepare(topicId, offset, nowMs), evict);
+        if (evict) {
+            owner.evict();
+        }
+    }
+
+    /**
+     * Begins a checkpoint of restored rows, and returns its write for another thread. Meanwhile {@link #restore} goes on, and reads and other
+     * writes wait. A table that is in use writes its checkpoint at once, and returns null.
+     */
+    public @Nullable Runnable detachCheckpoint(Uuid topicId, long offset, long nowMs) {
+        Checkpoint checkpoint = prepare(topicId, offset, nowMs);
+        synchronized (this) {
+            if (isInUse()) {
+                write(checkpoint, false);
+                return null;
+            }
+            awaitDetached();
+            detached = new DetachedWrite(storage, restored, floor, checkpoint);
+            restored = new PackedRows();
+            return detached;
+        }
+    }
+
+    /** Returns the memory of the restored rows that no checkpoint has taken. */
+    public synchronized long restoredBytes() {
+        return restored.heapBytes();
+    }
+
+    /** Returns whether a detached checkpoint has yet to end. */
+    public synchronized boolean isWriting() {
+        return detached != null && !detached.hasEnded();
+    }
+
+    /** Waits for a detached checkpoint. If that has failed, this and each later use of the table throws its exception. */
+    public synchronized void awaitDetached() {
+        if (detached != null) {
+            detached.await();
+            detached = null;
+        }
+    }
+
+    /** Frees the memory of restored rows that no checkpoint has taken. The storage must be closed. */
+    public synchronized void dropRestored() {
+        restored.release();
+        restored = new PackedRows();
+    }
+
+    private boolean isInUse() {
+        return !slots.isEmpty() || sorted != null;
+    }
+
+    private Checkpoint prepare(Uuid topicId, long offset, long nowMs) {
+        return new Checkpoint(owner.layout(), topicId, offset, nowMs, owner.prepareCheckpoint());
+    }
+
+    private synchronized void write(Checkpoint checkpoint, boolean evict) {
+        awaitDetached();
+        PackedRows rows = restored;
+        restored = new PackedRows();
+        for (Slot slot : changed) {
+            boolean withoutEffect = slot.value == null && Boolean.FALSE.equals(slot.stored);
+            if (!withoutEffect) {
+                rows.add(slot.key, slot.value);
+            }
+        }
+        rows.moveTo(storage, floor, checkpoint);
+        if (evict || !cachesReads || storage.isOnHeap()) {
+            slots = new HashMap<>();
+            slotBytes = 0;
+        } else {
+            changed.forEach(this::markStored);
+        }
+        changed = new ArrayList<>();
+        if (sorted != null && scanned && cachesReads && !evict) {
+            sorted.removeBelow(isResident(floor) ? floor : residentFrom);
+            residentBytes = sorted.heapBytes();
+        } else {
+            sorted = null;
+            residentBytes = 0;
+        }
+        scanned = false;
+    }
+
+    /** Keeps a row only if its key has been looked up. Joins, for one, read by scans alone. */
+    private void markStored(Slot slot) {
+        if (slot.value == null || slot.stored == null) {
+            slots.remove(slot);
+            slotBytes -= SLOT_BYTES + slot.key.length + length(slot.value);
+        } else {
+            slot.changed = false;
+            slot.stored = true;
+        }
+    }
+
+    /** Leaves out deletions that hide nothing: a queue or a growing session would make each scan step over all of them. */
+    private void index(SortedChanges index, Slot slot) {
+        if (slot.value == null && (!isStored(slot) || isResident(slot.key))) {
+            index.remove(slot.key);
+        } else {
+            index.put(slot.key, slot.value);
+        }
+    }
+
+    private boolean isStored(Slot slot) {
+        if (slot.stored == null) {
+            slot.stored = storage.get(slot.key) != null;
+        }
+        return slot.stored;
+    }
+
+    private static int length(byte @Nullable [] value) {
+        return value == null ? 0 : value.length;
+    }
+}
