@@ -2,7 +2,6 @@ package dev.millrace.streams.process;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
@@ -14,25 +13,12 @@ import dev.millrace.streams.operator.Punctuations;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.operator.TaskTime;
-import dev.millrace.streams.operator.foreignkey.ForeignKeyOperators;
-import dev.millrace.streams.operator.join.JoinOperators;
-import dev.millrace.streams.operator.rank.RankOperators;
-import dev.millrace.streams.operator.stream.StreamOperators;
-import dev.millrace.streams.operator.table.TableOperators;
-import dev.millrace.streams.operator.window.WindowOperators;
 import dev.millrace.streams.plan.BackfillMark;
-import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.InternalTopics;
-import dev.millrace.streams.plan.JoinStep;
 import dev.millrace.streams.plan.PlanNode;
-import dev.millrace.streams.plan.RankStep;
-import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
-import dev.millrace.streams.plan.StreamStep;
-import dev.millrace.streams.plan.TableStep;
-import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.ChangelogWriter;
@@ -47,15 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the operator of one node in a task, connects it to its parents, and holds the stores that it opens. */
+/** The surroundings of one operator in a task: connects it to its parents, and holds the stores that it opens. */
 final class NodeSetup implements OperatorSetup {
 
-    /** The options that set the serdes of a repartition topic. */
-    private static final String REGROUPING = "Grouped or Repartitioned";
     /** Identifies the task's own clock among those of its stores. */
     private static final String STREAM_TIME = "stream time";
 
@@ -70,6 +53,7 @@ final class NodeSetup implements OperatorSetup {
     private final InternalTopics topics;
     private final Tables tables;
     private final CommittedNumbers numbers;
+    private final NodeSerdes serdes;
     private final Map<PlanNode, NodeSetup> earlier;
     private final Map<Side, SideOutput> sideOutputs = new EnumMap<>(Side.class);
     private @Nullable Operator operator;
@@ -87,6 +71,7 @@ final class NodeSetup implements OperatorSetup {
         this.topics = blueprint.topics();
         this.tables = tables;
         this.numbers = numbers;
+        this.serdes = new NodeSerdes(node.name(), blueprint.defaults(), topics, numbers);
         this.earlier = earlier;
     }
 
@@ -96,7 +81,7 @@ final class NodeSetup implements OperatorSetup {
             return operator;
         }
         JoinKeys.check(node, blueprint.defaults());
-        Operator built = create(node.step());
+        Operator built = new OperatorFactory(this, context, blueprint, serdes).create(node);
         for (int index = 0; index < node.parents().size(); index++) {
             setupOf(node.parents().get(index)).operator().addChild(built.input(index));
         }
@@ -122,59 +107,6 @@ final class NodeSetup implements OperatorSetup {
             done = done && store.flush(timeIsUp);
         }
         return done;
-    }
-
-    private Operator create(Step step) {
-        if (step instanceof Step.Source source) {
-            return source(source);
-        } else if (step instanceof Step.Sink sink) {
-            return sink.messages() ? new MessageSinkOperator(this, context, topics.physical(sink.topic())) : sink(sink);
-        } else if (step instanceof Step.GlobalTable) {
-            return new GlobalTableOperator(this, context, globalTable(node));
-        } else if (step instanceof StreamStep.DropNullKeys guard && keepsNullKeys(guard.topic())) {
-            return StreamOperators.create(new StreamStep.PassThrough(), this);
-        } else if (step instanceof StreamStep stream) {
-            return StreamOperators.create(stream, this);
-        } else if (step instanceof TableStep table) {
-            return TableOperators.create(table, this);
-        } else if (step instanceof ForeignKeyStep foreignKey) {
-            return ForeignKeyOperators.create(foreignKey, this);
-        } else if (step instanceof WindowStep window) {
-            return WindowOperators.create(window, this);
-        } else if (step instanceof RankStep rank) {
-            return RankOperators.create(rank, this);
-        }
-        return JoinOperators.create((JoinStep) step, this);
-    }
-
-    private Operator source(Step.Source source) {
-        TimestampExtractor extractor = source.timestampExtractor();
-        boolean internal = source.topics().stream().anyMatch(this::isInternal);
-        TimestampExtractor fallback =
-                internal ? TimestampExtractor.RECORD_TIME : blueprint.defaults().timestampExtractor();
-        String read = source.topics().stream().map(topics::physical).collect(Collectors.joining(", "));
-        String place = "topic '" + read + "'";
-        Defaults defaults = blueprint.defaults();
-        SerdeUse.Pair serdes = internal
-                ? serdes(place, REGROUPING, source.keySerde(), source.valueSerde())
-                : SerdeUse.Pair.of(
-                        name(),
-                        place,
-                        "Consumed",
-                        defaults.forInput(source.keySerde(), true, name()),
-                        defaults.forInput(source.valueSerde(), false, name()));
-        return new SourceOperator(this, serdes, extractor != null ? extractor : fallback);
-    }
-
-    private Operator sink(Step.Sink sink) {
-        String topic = topics.physical(sink.topic());
-        String place = "topic '" + topic + "'";
-        Defaults defaults = blueprint.defaults();
-        SerdeUse.Pair serdes = isInternal(sink.topic())
-                ? checked(serdes(place, REGROUPING, sink.keySerde(), sink.valueSerde()), topic)
-                : SerdeUse.Pair.of(
-                        name(), place, "Produced", defaults.outputKeySerde(sink), defaults.outputValueSerde(sink));
-        return new SinkOperator(this, context, topic, serdes);
     }
 
     @Override
@@ -237,7 +169,7 @@ final class NodeSetup implements OperatorSetup {
         String changelog = topics.changelog(spec);
         ChangelogWriter writer =
                 spec.logged() ? context.changes.writer(changelog, earlier.size()) : ChangelogWriter.NONE;
-        S store = factory.apply(new StoreSetup(spec, serdes(spec), changelog, writer, tables));
+        S store = factory.apply(new StoreSetup(spec, serdes.ofStore(spec), changelog, writer, tables));
         storesByName.put(spec.name(), store);
         if (spec.logged()) {
             changelogs.put(changelog, store);
@@ -247,16 +179,13 @@ final class NodeSetup implements OperatorSetup {
 
     @Override
     public ChangelogFormat format(StoreSpec store) {
-        return new ChangelogFormat(serdes(store), topics.changelog(store), false);
+        return new ChangelogFormat(serdes.ofStore(store), topics.changelog(store), false);
     }
 
     @Override
     public ChangelogFormat format(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         String physical = topics.physical(topic);
-        return new ChangelogFormat(
-                checked(serdes("topic '" + physical + "'", "Grouped or Materialized", keySerde, valueSerde), physical),
-                physical,
-                false);
+        return new ChangelogFormat(serdes.ofMessages(physical, keySerde, valueSerde), physical, false);
     }
 
     @Override
@@ -308,29 +237,5 @@ final class NodeSetup implements OperatorSetup {
 
     private NodeSetup setupOf(PlanNode other) {
         return requireNonNull(earlier.get(other), () -> other + " does not come before " + node);
-    }
-
-    private SerdeUse.Pair serdes(StoreSpec store) {
-        SerdeUse.Pair serdes =
-                serdes("store '" + store.name() + "'", "Materialized", store.keySerde(), store.valueSerde());
-        return KeyTypeCheck.forStore(serdes, store, topics, numbers);
-    }
-
-    private SerdeUse.Pair checked(SerdeUse.Pair serdes, String repartitionTopic) {
-        return KeyTypeCheck.forTopic(serdes, repartitionTopic, topics, numbers);
-    }
-
-    private SerdeUse.Pair serdes(
-            String place, String option, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-        Defaults defaults = blueprint.defaults();
-        return SerdeUse.Pair.of(name(), place, option, defaults.keySerde(keySerde), defaults.valueSerde(valueSerde));
-    }
-
-    private boolean isInternal(String topic) {
-        return topics.plan().repartitionTopics().containsKey(topic);
-    }
-
-    private boolean keepsNullKeys(String topic) {
-        return requireNonNull(topics.plan().repartitionTopics().get(topic)).keepsNullKeys();
     }
 }

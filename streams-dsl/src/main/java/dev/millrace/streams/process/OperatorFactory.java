@@ -1,0 +1,77 @@
+package dev.millrace.streams.process;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.kstream.TimestampExtractor;
+import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.foreignkey.ForeignKeyOperators;
+import dev.millrace.streams.operator.join.JoinOperators;
+import dev.millrace.streams.operator.rank.RankOperators;
+import dev.millrace.streams.operator.stream.StreamOperators;
+import dev.millrace.streams.operator.table.TableOperators;
+import dev.millrace.streams.operator.window.WindowOperators;
+import dev.millrace.streams.plan.ForeignKeyStep;
+import dev.millrace.streams.plan.JoinStep;
+import dev.millrace.streams.plan.PlanNode;
+import dev.millrace.streams.plan.RankStep;
+import dev.millrace.streams.plan.RepartitionTopic;
+import dev.millrace.streams.plan.Step;
+import dev.millrace.streams.plan.StreamStep;
+import dev.millrace.streams.plan.TableStep;
+import dev.millrace.streams.plan.WindowStep;
+import java.util.Map;
+
+/** Creates the operator of a node. Sources, sinks and global tables need the task itself; the other steps go to the factory of their family. */
+record OperatorFactory(NodeSetup setup, TaskContext context, TaskBlueprint blueprint, NodeSerdes serdes) {
+
+    Operator create(PlanNode node) {
+        Step step = node.step();
+        if (step instanceof Step.Source source) {
+            return source(source);
+        } else if (step instanceof Step.Sink sink) {
+            return sink(sink);
+        } else if (step instanceof Step.GlobalTable) {
+            return new GlobalTableOperator(setup, context, setup.globalTable(node));
+        } else if (step instanceof StreamStep.DropNullKeys guard && keepsNullKeys(guard.topic())) {
+            return StreamOperators.create(new StreamStep.PassThrough(), setup);
+        } else if (step instanceof StreamStep stream) {
+            return StreamOperators.create(stream, setup);
+        } else if (step instanceof TableStep table) {
+            return TableOperators.create(table, setup);
+        } else if (step instanceof ForeignKeyStep foreignKey) {
+            return ForeignKeyOperators.create(foreignKey, setup);
+        } else if (step instanceof WindowStep window) {
+            return WindowOperators.create(window, setup);
+        } else if (step instanceof RankStep rank) {
+            return RankOperators.create(rank, setup);
+        }
+        return JoinOperators.create((JoinStep) step, setup);
+    }
+
+    private Operator source(Step.Source source) {
+        TimestampExtractor extractor = source.timestampExtractor();
+        boolean internal = source.topics().stream().anyMatch(repartitionTopics()::containsKey);
+        TimestampExtractor fallback =
+                internal ? TimestampExtractor.RECORD_TIME : blueprint.defaults().timestampExtractor();
+        return new SourceOperator(setup, serdes.ofSource(source, internal), extractor != null ? extractor : fallback);
+    }
+
+    private Operator sink(Step.Sink sink) {
+        String topic = blueprint.topics().physical(sink.topic());
+        return sink.messages()
+                ? new MessageSinkOperator(setup, context, topic)
+                : new SinkOperator(
+                        setup,
+                        context,
+                        topic,
+                        serdes.ofSink(sink, repartitionTopics().containsKey(sink.topic())));
+    }
+
+    private boolean keepsNullKeys(String topic) {
+        return requireNonNull(repartitionTopics().get(topic)).keepsNullKeys();
+    }
+
+    private Map<String, RepartitionTopic> repartitionTopics() {
+        return blueprint.topics().plan().repartitionTopics();
+    }
+}
