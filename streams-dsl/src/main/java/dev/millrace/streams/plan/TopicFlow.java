@@ -82,7 +82,7 @@ public record TopicFlow(Map<String, Feed> feeds, Set<Holder> holders) {
     }
 
     /** Returns the topics whose records can reach one of the given topics. */
-    public Set<String> upstreamOf(Set<String> topics) {
+    Set<String> upstreamOf(Set<String> topics) {
         var found = new HashSet<String>();
         var pending = new ArrayDeque<>(topics);
         while (!pending.isEmpty()) {

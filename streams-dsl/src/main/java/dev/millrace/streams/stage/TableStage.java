@@ -179,7 +179,7 @@ record TableStage<K, V>(
     }
 
     /** Returns false for ranks, which are in the partition of their group. */
-    boolean isPartitionedByKey() {
+    private boolean isPartitionedByKey() {
         return !TableKeys.areRanks(node);
     }
 

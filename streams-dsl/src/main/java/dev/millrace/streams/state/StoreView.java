@@ -6,7 +6,6 @@ import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.kstream.Windowed;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a store over all tasks of this instance. */
@@ -33,31 +32,6 @@ public final class StoreView {
                             all.add(KeyValue.pair((K) part.key(entry), (V) value));
                         }
                     });
-                }
-                return all;
-            }
-        };
-    }
-
-    @SuppressWarnings("unchecked")
-    public static <K, V> ReadOnlyKeyValueStore<K, V> ofProcessor(List<ProcessorStore> parts) {
-        return new ReadOnlyKeyValueStore<>() {
-            @Override
-            public @Nullable V get(K key) {
-                return (V) parts.stream()
-                        .map(part -> part.get(key))
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElse(null);
-            }
-
-            @Override
-            public List<KeyValue<K, V>> all() {
-                var all = new ArrayList<KeyValue<K, V>>();
-                for (ProcessorStore part : parts) {
-                    try (KeyValueIterator<Object, Object> rows = part.all()) {
-                        rows.forEachRemaining(row -> all.add((KeyValue<K, V>) row));
-                    }
                 }
                 return all;
             }

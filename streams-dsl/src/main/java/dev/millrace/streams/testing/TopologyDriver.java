@@ -120,7 +120,7 @@ public final class TopologyDriver implements AutoCloseable {
                 .flatMap(chain -> chain.processorStores().stream())
                 .filter(store -> store.name().equals(name))
                 .toList();
-        return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : StoreView.ofProcessor(ofProcessor);
+        return ofProcessor.isEmpty() ? StoreView.keyValue(parts(name)) : new ProcessorStoreView<>(ofProcessor);
     }
 
     /** Returns the store of an aggregate of tumbling, hopping, calendar or sliding windows. */

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 final class WatermarkStage {
 
     /** Only a record moves a clock. Results that the watermark has passed hold up the operators downstream for this long. */
-    static final long OVERDUE_WAIT_MS = 30_000;
+    private static final long OVERDUE_WAIT_MS = 30_000;
 
     private final Operator operator;
     private final boolean waits;

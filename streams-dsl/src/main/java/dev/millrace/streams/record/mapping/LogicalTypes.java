@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogicalTypes {
 
     public static final String CONNECT = "org.apache.kafka.connect.data.";
-    public static final String DEBEZIUM_TIME = "io.debezium.time.";
+    static final String DEBEZIUM_TIME = "io.debezium.time.";
     public static final String VARIABLE_SCALE_DECIMAL = "io.debezium.data.VariableScaleDecimal";
     public static final String SCALE = "scale";
     static final String UNSCALED = "value";
