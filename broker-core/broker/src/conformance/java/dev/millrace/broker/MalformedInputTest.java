@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends garbage and malformed requests to a test broker of its own, and checks that other clients are not affected. */
+@Tag("long")
 class MalformedInputTest {
 
     @TempDir
@@ -167,7 +168,6 @@ class MalformedInputTest {
     }
 
     @Test
-    @Tag("long")
     void stops_reading_from_a_client_that_never_reads() throws Exception {
         broker.createTopic("unread", 1);
         try (Producer<String, String> producer = broker.producer(Map.of("enable.idempotence", false))) {

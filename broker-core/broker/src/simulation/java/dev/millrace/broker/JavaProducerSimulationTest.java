@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayNameGeneration;
 import org.junit.jupiter.api.DisplayNameGenerator.ReplaceUnderscores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * and {@code -Dmillrace.simulation.seed} the first seed. A failing seed is printed with the last events.
  */
 @DisplayNameGeneration(ReplaceUnderscores.class)
+@Tag("long")
 class JavaProducerSimulationTest {
 
     private static final int SEEDS = Integer.getInteger("millrace.simulation.seeds", 25);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random topologies over random input give the records that Kafka Streams gives: keys, values, event times, order. {@code -Dseeds=N} runs N times
  * as many, {@code -Dseed=N} others, and {@code -Doperation=TEXT} only those whose root has the text in its name.
  */
+@Tag("long")
 class RandomTopologiesTest {
 
     private static final int FACTOR = Integer.getInteger("seeds", 1);
@@ -30,7 +31,6 @@ class RandomTopologiesTest {
 
     @ParameterizedTest
     @MethodSource("operations")
-    @Tag("long")
     void a_tree_of_operators_gives_the_output_of_Kafka_Streams(Operation root) {
         assertThat(compare(root, 2, Mode.BATCHES, 6)
                         + compare(root, 3, Mode.BATCHES, 3)
@@ -41,7 +41,6 @@ class RandomTopologiesTest {
 
     @ParameterizedTest
     @MethodSource("operations")
-    @Tag("long")
     void the_output_is_that_of_Kafka_Streams_with_the_default_caches_and_commits(Operation root) {
         assertThat(compare(root, 1, Mode.DEFAULTS, 1) + compare(root, 2, Mode.DEFAULTS, 1))
                 .as("records compared")
@@ -54,7 +53,6 @@ class RandomTopologiesTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("foreignKeyJoins")
-    @Tag("long")
     void a_foreign_key_join_of_any_tables_gives_the_output_of_Kafka_Streams(Operation root) {
         assertThat(compare(root, 2, Mode.UNCACHED, 3)).as("records compared").isPositive();
     }
@@ -66,7 +64,6 @@ class RandomTopologiesTest {
 
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("operationsOfTables")
-    @Tag("long")
     void an_operator_of_tables_gives_the_output_of_Kafka_Streams_with_caches_too(Operation root) {
         assertThat(compare(root, 1, Mode.CACHED_BATCHES, 2))
                 .as("records compared")

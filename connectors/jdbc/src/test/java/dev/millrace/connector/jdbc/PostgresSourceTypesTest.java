@@ -6,8 +6,10 @@ import static dev.millrace.connector.jdbc.SourceFixture.Sample.OTHER_TYPE;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PostgresSourceTypesTest extends SourceFixture {
 
     private static final String UUID_TEXT = "0190a6f0-7c1e-7000-8000-000000000001";

@@ -39,6 +39,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Windows of each kind equal a straight computation, with late records, wrong timestamps, idle and ended input, several partitions, caches,
  * crashes and rebalances. {@code -Dseeds=N} runs N times as many seeds.
  */
+@Tag("long")
 class RandomWindowsTest {
 
     private static final int SEEDS = 12 * Integer.getInteger("seeds", 1);

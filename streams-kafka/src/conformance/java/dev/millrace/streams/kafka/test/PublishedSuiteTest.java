@@ -19,6 +19,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 import org.apache.kafka.streams.KeyValueTimestamp;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * {@code -Dpublished.onKafka=true} leaves Kafka's driver in place, for comparison.
  */
 @ExtendWith(QuietKafkaLog.class)
+@Tag("long")
 class PublishedSuiteTest {
 
     private static final String QUICK =

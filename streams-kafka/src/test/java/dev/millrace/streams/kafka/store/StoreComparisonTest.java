@@ -39,12 +39,14 @@ import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.apache.kafka.streams.state.WindowStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies the same random operations to Kafka's RocksDB stores and to their replacements, and compares answers and changelogs. */
+@Tag("long")
 class StoreComparisonTest {
 
     private static final int STEPS = Integer.getInteger("millrace.steps", 1500);

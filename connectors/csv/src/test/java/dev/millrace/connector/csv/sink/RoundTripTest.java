@@ -23,6 +23,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 import org.apache.kafka.common.metrics.PluginMetrics;
@@ -37,6 +38,7 @@ import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** The CSV source reads the values that the sink was given. */
+@Tag("long")
 class RoundTripTest {
 
     private static final Schema TYPED = SchemaBuilder.struct()

@@ -20,11 +20,13 @@ import dev.millrace.schemas.registry.state.RegistryState;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the JSON of this class, a single quote stands for a double one. */
+@Tag("long")
 class CommandsTest {
 
     private final InMemoryLog log = new InMemoryLog();
