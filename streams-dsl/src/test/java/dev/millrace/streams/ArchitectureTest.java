@@ -60,16 +60,12 @@ class ArchitectureTest {
 
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(ROOT)
-            .that(DescribedPredicate.describe("are of the library", type -> ORDER.contains(type.getPackageName())));
+            .importPackages(ROOT);
 
     @Test
     void every_package_has_a_place_in_the_order() {
         Set<String> packages = new TreeSet<>();
-        new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages(ROOT)
-                .forEach(type -> packages.add(type.getPackageName()));
+        MAIN.forEach(type -> packages.add(type.getPackageName()));
         assertThat(ORDER).containsExactlyInAnyOrderElementsOf(packages);
     }
 
