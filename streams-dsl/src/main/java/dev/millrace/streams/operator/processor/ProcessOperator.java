@@ -40,7 +40,7 @@ public final class ProcessOperator extends Operator {
         setTimestampMs(Math.max(0, time.streamTime().timeMs()));
         try {
             processor.init(new TaskServices(this, context, time, timers));
-        } catch (DeliveryException e) {
+        } catch (DeliveryException | TopologyException e) {
             throw e;
         } catch (RuntimeException e) {
             throw new StreamsException("Processor '" + name + "' failed in init: " + e, e);

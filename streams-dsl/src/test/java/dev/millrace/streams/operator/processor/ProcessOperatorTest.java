@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.operator.TextDriver;
@@ -237,6 +238,7 @@ class ProcessOperatorTest {
         });
 
         assertThatThrownBy(() -> new TextDriver(builder))
+                .isInstanceOf(TopologyException.class)
                 .hasMessageContaining("has no store 'row', only [rows]: pass Materialized.as(\"row\")");
     }
 
