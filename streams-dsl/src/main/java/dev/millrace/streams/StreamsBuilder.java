@@ -168,7 +168,8 @@ public final class StreamsBuilder {
 
     /**
      * Limits how far one record may move event time, so that a wrong timestamp in the future does not close all windows. After a real gap
-     * in the input, the second record moves the time all the way.
+     * in the input, the second record moves the time all the way. A result whose timestamp is over an hour ahead of the wall clock, which
+     * brokers refuse by default, is written with the current time.
      */
     public StreamsBuilder limitClockJump(Duration max) {
         time = new TimePolicy(time.idleMs(), positiveMs(max, "limitClockJump"));

@@ -12,10 +12,12 @@ import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -168,5 +170,32 @@ class WindowClosingTest {
             instances.start("a").endInput().get(30, SECONDS);
             assertThat(totals()).containsExactly(2L);
         }
+    }
+
+    @Test
+    void a_timestamp_that_brokers_refuse_counts_in_its_own_window_if_jumps_are_limited() throws Exception {
+        long wrongMs = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+        cluster.produce(
+                in,
+                Stream.of(1L, wrongMs, 2L)
+                        .map(timeMs -> new Event("key", "" + timeMs, 1))
+                        .toList());
+        builder.limitClockJump(Duration.ofSeconds(1)).stream(in, Long.class, Instant::ofEpochMilli)
+                .repartition()
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), GRACE))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream((window, count) -> "" + window.window().start())
+                .to(out, Produced.with(TEXT, Serdes.Long()));
+
+        try (var instances = new Instances(cluster, builder.build(), Map.of())) {
+            instances.start("a").endInput().get(30, SECONDS);
+        }
+
+        List<ConsumerRecord<String, Long>> results = cluster.readCommitted(out);
+        assertThat(results).map(result -> result.key() + "=" + result.value()).containsExactly("0=2", wrongMs + "=1");
+        assertThat(results.get(0).timestamp()).isEqualTo(2);
+        assertThat(results.get(1).timestamp()).isLessThanOrEqualTo(System.currentTimeMillis());
     }
 }

@@ -51,6 +51,7 @@ public final class Engine {
     final InputPlan inputPlan;
     final List<LocalRoute> localRoutes;
     final WatermarkPlan watermarkPlan;
+    final FutureTimestamps futureTimestamps;
 
     /** Published by the {@link InputWatcher}. */
     volatile InputStatus input = InputStatus.NONE;
@@ -71,6 +72,7 @@ public final class Engine {
         this.topics = frontEnd.topics();
         this.inputPlan = topics.inputPlan();
         this.watermarkPlan = topics.watermarkPlan();
+        this.futureTimestamps = FutureTimestamps.of(topics, inputPlan.time());
         this.processId = processId;
         this.clients = new Clients(settings, frontEnd, processId);
         this.localRoutes = clients.partitionsByHash() ? frontEnd.localRoutes() : List.of();

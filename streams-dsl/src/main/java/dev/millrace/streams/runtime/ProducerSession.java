@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class ProducerSession implements RecordCollector, Callback {
     private final Producer<byte[], byte[]> producer;
     private final boolean exactlyOnce;
     private final TransactionTimeout timeout;
+    private final FutureTimestamps futureTimestamps;
     private final Counters counters;
     /** The failure that ends the session; mostly set by the producer's own thread. */
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
@@ -49,17 +51,26 @@ final class ProducerSession implements RecordCollector, Callback {
     private boolean sent;
 
     private ProducerSession(
-            Producer<byte[], byte[]> producer, boolean exactlyOnce, TransactionTimeout timeout, Counters counters) {
+            Producer<byte[], byte[]> producer,
+            boolean exactlyOnce,
+            TransactionTimeout timeout,
+            FutureTimestamps futureTimestamps,
+            Counters counters) {
         this.producer = producer;
         this.exactlyOnce = exactlyOnce;
         this.timeout = timeout;
+        this.futureTimestamps = futureTimestamps;
         this.counters = counters;
     }
 
     /** Opens a session and ends the open transaction of an earlier one with the same transactional id. */
     static ProducerSession open(
-            Producer<byte[], byte[]> producer, boolean exactlyOnce, TransactionTimeout timeout, Counters counters) {
-        var session = new ProducerSession(producer, exactlyOnce, timeout, counters);
+            Producer<byte[], byte[]> producer,
+            boolean exactlyOnce,
+            TransactionTimeout timeout,
+            FutureTimestamps futureTimestamps,
+            Counters counters) {
+        var session = new ProducerSession(producer, exactlyOnce, timeout, futureTimestamps, counters);
         if (session.exactlyOnce) {
             boolean ready = false;
             try {
@@ -128,7 +139,7 @@ final class ProducerSession implements RecordCollector, Callback {
         checkDelivered();
         try {
             begin();
-            producer.send(record, callback);
+            producer.send(futureTimestamps.limit(record), callback);
         } catch (KafkaException | IllegalStateException e) {
             throw new DeliveryException("Can't send to topic '" + record.topic() + "': " + e.getMessage(), e);
         }
@@ -150,9 +161,12 @@ final class ProducerSession implements RecordCollector, Callback {
                     null,
                     new DeliveryException("A record was not delivered to " + topic + ": " + exception, exception));
         } else if (!(failure.get() instanceof RecordFailedException)) {
+            String remedy = exception instanceof InvalidTimestampException
+                    ? " Filter out such records, or raise the topic's limit."
+                    : "";
             // The records before it in its batch fail first, with an error that would be retried for ever.
             failure.set(new RecordFailedException(
-                    "A record can't be written to " + topic + ": " + exception.getMessage(), exception));
+                    "A record can't be written to " + topic + ": " + exception.getMessage() + remedy, exception));
         }
     }
 

@@ -256,7 +256,11 @@ public final class StreamThread implements Runnable {
         ProducerSession open = session;
         if (open == null) {
             open = ProducerSession.open(
-                    createProducer(), engine.settings.exactlyOnce(), transactionTimeout, engine.counters());
+                    createProducer(),
+                    engine.settings.exactlyOnce(),
+                    transactionTimeout,
+                    engine.futureTimestamps,
+                    engine.counters());
             session = open;
         }
         return open;

@@ -189,6 +189,7 @@ public final class TopicSetup {
     /** Returns the new topic. The user's settings override the defaults; required settings override both. */
     private NewTopic topic(String name, int partitions, Map<String, String> defaults, Map<String, String> required) {
         var all = new HashMap<>(defaults);
+        all.putAll(engine.futureTimestamps.topicDefaults());
         all.putAll(engine.settings.topicConfig());
         all.putAll(required);
         short replication = engine.settings.replicationFactor();

@@ -31,7 +31,7 @@ class ProducerSessionTest {
     private final TransactionTimeout timeout = new TransactionTimeout(100, () -> runningMs);
 
     private ProducerSession open(boolean exactlyOnce) {
-        return ProducerSession.open(producer, exactlyOnce, timeout, new Counters());
+        return ProducerSession.open(producer, exactlyOnce, timeout, FutureTimestamps.UNCHANGED, new Counters());
     }
 
     @Test
@@ -95,6 +95,7 @@ class ProducerSessionTest {
                     new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()),
                     true,
                     timeout,
+                    FutureTimestamps.UNCHANGED,
                     new Counters());
             session.send(RECORD, refusals::add);
             runningMs += workMs;
