@@ -10,18 +10,22 @@ import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsConfig;
 import dev.millrace.streams.Topology;
+import dev.millrace.streams.UncaughtExceptionHandler;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kafka.KafkaJob;
+import dev.millrace.streams.plan.InternalTopics;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,9 @@ final class JobHost {
 
     /** A transaction costs requests for each partition that a job writes. A longer one would keep the sinks waiting. */
     private static final int FINITE_TRANSACTION_MS = 400;
+
+    /** A run that ends by itself would otherwise never end if the error stays, as that of a missing class does. */
+    private static final int FINITE_REPLACEMENTS_MAX = 2;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -121,12 +128,16 @@ final class JobHost {
                     config.putIfAbsent(StreamsConfig.FORMAT_CONFIG, format.text());
                 }
                 var application = new StreamsApplication(topology, config);
+                if (finite) {
+                    application.setUncaughtExceptionHandler(replacingFewThreads());
+                }
                 var topics = new JobTopics(
                         topology.sourceTopics(),
                         List.of(),
                         topology.sinkTopics(),
                         topology.tableTopics(),
-                        topology.globalTopics());
+                        topology.globalTopics(),
+                        new InternalTopics("", topology.plan()).watermarkPlan().mergesInputs());
                 return new RunningJob(
                         new Application(name, application, application::close),
                         topics,
@@ -161,7 +172,20 @@ final class JobHost {
                     "job " + name + ": " + job.className() + " can't be made: it needs a public constructor without "
                             + "arguments that does not fail (" + cause + ")",
                     cause);
+        } catch (RuntimeException e) {
+            StackTraceElement place = Stream.of(e.getStackTrace())
+                    .filter(frame -> frame.getClassName().equals(job.className()))
+                    .findFirst()
+                    .orElseThrow(() -> e);
+            throw new UserError("job " + name + " failed at " + place + ": " + e, e);
         }
+    }
+
+    private static UncaughtExceptionHandler replacingFewThreads() {
+        var failures = new AtomicInteger();
+        return error -> failures.incrementAndGet() > FINITE_REPLACEMENTS_MAX
+                ? UncaughtExceptionHandler.Response.SHUTDOWN_CLIENT
+                : UncaughtExceptionHandler.DEFAULT.handle(error);
     }
 
     /** Returns the job's consumer group, wherever the job runs. */

@@ -77,6 +77,6 @@ final class ObservedKafkaJob implements KafkaJob {
 
     /** Returns the topics of the built topology. */
     JobTopics topics() {
-        return new JobTopics(inputs, patterns, outputs, tables, global);
+        return new JobTopics(inputs, patterns, outputs, tables, global, false);
     }
 }

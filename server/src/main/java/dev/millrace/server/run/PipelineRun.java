@@ -262,7 +262,7 @@ public final class PipelineRun implements AutoCloseable {
             Set<String> laterSources = stages.waitingSources();
             jobs.forEach((name, job) -> {
                 if (stages.jobWaits(name)) {
-                    console.line("job " + name + " starts when the sources of the tables have ended");
+                    console.line("job " + name + " starts when the input of the joins has ended");
                 } else {
                     jobHost.start(job);
                 }

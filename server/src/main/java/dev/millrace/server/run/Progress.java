@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.server.UserError;
+import dev.millrace.streams.errors.StreamsException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the connectors and jobs in this process. */
@@ -41,7 +43,10 @@ record Progress(Pipeline pipeline, WorkerProgress worker, List<JobProgress> jobs
         for (JobProgress job : jobs) {
             Throwable failure = job.failure();
             if (failure != null) {
-                throw new UserError("job " + job.account().name() + " failed: " + failure.getMessage(), failure);
+                boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
+                throw new UserError(
+                        "job " + job.account().name() + " failed: " + (explainsItself ? failure.getMessage() : failure),
+                        failure);
             }
         }
     }

@@ -94,6 +94,9 @@ final class RunningJob {
             lines.add("Records without a key, a value or a valid time were dropped: "
                     + "set the key with selectKey() or groupBy(), or filter them out");
         }
+        if (metrics.threadsReplaced() > 0) {
+            lines.add("A thread failed and was replaced: see the log for the cause");
+        }
         return lines;
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /**
  * A step of a finite run. It begins when the earlier ones have processed all their input. So tables are complete before their streams are read,
- * and a job's input ends only after the jobs upstream have sent all results.
+ * a slow input is not late for a window that it shares with a fast one, and a job's input ends only after the jobs upstream have sent all results.
  *
  * @param sources the source connectors to start; the first stage starts all that no later one names
  * @param starts the jobs to start
@@ -43,8 +43,9 @@ record Stage(Set<String> sources, Set<String> starts, Set<String> ends) {
             stages.add(new Stage(streams, starts, Set.of()));
         }
         for (Map.Entry<String, JobTopics> job : upstreamFirst(jobs)) {
-            if (writersOf(job.getValue().tables(), jobs).keySet().stream()
-                    .anyMatch(writer -> !writer.equals(job.getKey()))) {
+            boolean hasTableOfOtherJob = writersOf(job.getValue().tables(), jobs).keySet().stream()
+                    .anyMatch(writer -> !writer.equals(job.getKey()));
+            if (hasTableOfOtherJob || job.getValue().mergedByTime()) {
                 starts = new TreeSet<>();
                 stages.add(new Stage(Set.of(), starts, Set.of()));
             }

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +192,14 @@ class MillraceTest {
             }
         }
 
+        public static final class ThrowingJob implements Job {
+
+            @Override
+            public Topology build(JobContext context) {
+                throw new DateTimeException("Unknown zone");
+            }
+        }
+
         public static final class CopyingJob implements KafkaJob {
 
             @Override
@@ -335,6 +344,12 @@ class MillraceTest {
         void names_a_class_that_is_no_job() throws IOException {
             assertThat(errorOf("jobs: {j: {class: java.lang.String}}"))
                     .contains("job j: java.lang.String does not implement " + Job.class.getName());
+        }
+
+        @Test
+        void names_the_line_at_which_a_job_fails_to_build() throws IOException {
+            assertThat(errorOf("jobs: {j: {class: " + ThrowingJob.class.getName() + "}}"))
+                    .contains("job j failed at ", ".build(MillraceTest.java:", "DateTimeException: Unknown zone");
         }
 
         @Test

@@ -9,6 +9,7 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.streams.kstream.EmitStrategy;
+import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.io.IOException;
@@ -25,12 +26,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs finite pipelines whose jobs have tables and hold results back. */
+/** Runs finite pipelines whose jobs have joins and hold results back. */
 @Tag("long")
 class StagedRunTest {
 
     @TempDir
     Path folder;
+
+    private final StringWriter out = new StringWriter();
 
     /** Counts the orders that have a customer, as the final result of one window. */
     public static final class Sales implements Job {
@@ -74,6 +77,27 @@ class StagedRunTest {
         }
     }
 
+    /** Joins orders and payments within a window. With the name "lacking", it needs a class that is missing. */
+    public static final class Paid implements Job {
+
+        @Override
+        public Topology build(JobContext context) {
+            var builder = new StreamsBuilder();
+            builder.stream("orders", String.class)
+                    .join(
+                            builder.stream("payments", String.class),
+                            (order, payment) -> {
+                                if (context.name().equals("lacking")) {
+                                    throw new NoClassDefFoundError("com/acme/Missing");
+                                }
+                                return order;
+                            },
+                            JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)))
+                    .to("paid");
+            return builder.build();
+        }
+    }
+
     @AfterEach
     void reset() {
         Logs.toStandardError();
@@ -82,7 +106,7 @@ class StagedRunTest {
 
     @Test
     void joins_match_all_rows_of_their_tables_and_the_last_window_reaches_the_sink() throws IOException {
-        Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
+        String pipeline = """
                 name: shop
                 finite: true
                 format: json
@@ -95,23 +119,51 @@ class StagedRunTest {
                   global: {class: '%3$s'}
                   kafka: {class: '%4$s'}
                 """.formatted(
-                        RunCommandTest.SOURCE, RunCommandTest.SINK, Sales.class.getName(), KafkaSales.class.getName()));
-        var out = new StringWriter();
+                        RunCommandTest.SOURCE, RunCommandTest.SINK, Sales.class.getName(), KafkaSales.class.getName());
 
-        int status = new Millrace(new PrintWriter(out), new PrintWriter(out))
-                .execute(
-                        "run",
-                        file.toString(),
-                        "--data=" + folder.resolve("data"),
-                        "--override=listeners=PLAINTEXT://127.0.0.1:0",
-                        "--override=http.listeners=http://127.0.0.1:0");
-
-        assertThat(status).as("%s", out).isZero();
+        assertThat(run(pipeline)).as("%s", out).isZero();
         assertThat(HoldingSink.WRITTEN)
                 .contains("typed-sales=2000", "global-sales=2000")
                 .hasSize(2 + 2000);
         assertThat(out.toString())
                 .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records")
                 .containsOnlyOnce("warning: Records without a key");
+    }
+
+    @Test
+    void a_windowed_join_waits_for_its_sources() throws IOException {
+        assertThat(run(paying("paid"))).as("%s", out).isZero();
+        assertThat(out.toString()).contains("job paid starts when the input of the joins has ended");
+        assertThat(HoldingSink.WRITTEN).containsExactlyInAnyOrder("paid=1", "paid=2");
+    }
+
+    @Test
+    void a_job_whose_threads_keep_failing_ends_the_run() throws IOException {
+        assertThat(run(paying("lacking"))).as("%s", out).isOne();
+        assertThat(out.toString()).contains("job lacking failed: java.lang.NoClassDefFoundError: com/acme/Missing");
+    }
+
+    private static String paying(String job) {
+        return """
+                name: shop
+                finite: true
+                format: json
+                connectors:
+                  read: {%s, to: 'orders,payments', count: 2, keyed: true}
+                  write: {%s, topics: paid}
+                jobs:
+                  %s: {class: '%s'}
+                """.formatted(RunCommandTest.SOURCE, RunCommandTest.SINK, job, Paid.class.getName());
+    }
+
+    private int run(String pipeline) throws IOException {
+        return new Millrace(new PrintWriter(out), new PrintWriter(out))
+                .execute(
+                        "run",
+                        Files.writeString(folder.resolve("pipeline.yaml"), pipeline)
+                                .toString(),
+                        "--data=" + folder.resolve("data"),
+                        "--override=listeners=PLAINTEXT://127.0.0.1:0",
+                        "--override=http.listeners=http://127.0.0.1:0");
     }
 }

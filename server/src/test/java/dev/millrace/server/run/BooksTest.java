@@ -15,7 +15,7 @@ class BooksTest {
     private static final Subscriber JOB = Subscriber.ofJob(
             "sums",
             "sums",
-            new JobTopics(Set.of("shop_orders", "shop_stock"), List.of(), Set.of(), Set.of(), Set.of()));
+            new JobTopics(Set.of("shop_orders", "shop_stock"), List.of(), Set.of(), Set.of(), Set.of(), false));
 
     private final Books books = new Books("shop_stock"::equals);
 

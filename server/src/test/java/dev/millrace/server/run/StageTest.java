@@ -14,7 +14,7 @@ class StageTest {
             Map.of("orders", Set.of("orders"), "customers", Set.of("customers"), "unknown", NONE);
 
     private static JobTopics job(Set<String> inputs, Set<String> tables, String output) {
-        return new JobTopics(inputs, List.of(), Set.of(output), tables, NONE);
+        return new JobTopics(inputs, List.of(), Set.of(output), tables, NONE, false);
     }
 
     @Test
@@ -28,6 +28,21 @@ class StageTest {
         var jobs = Map.of("sales", job(Set.of("orders", "customers"), Set.of("customers"), "sales"));
 
         assertThat(Stage.plan(SOURCES, jobs, NONE)).containsExactly(new Stage(Set.of("orders"), Set.of("sales"), NONE));
+    }
+
+    @Test
+    void a_windowed_join_starts_after_all_sources_and_the_jobs_upstream() {
+        var jobs = Map.of(
+                "paying",
+                new JobTopics(Set.of("orders", "checked"), List.of(), Set.of("paid"), NONE, NONE, true),
+                "checking",
+                job(Set.of("payments", "customers"), Set.of("customers"), "checked"));
+
+        assertThat(Stage.plan(SOURCES, jobs, Set.of("paying")))
+                .containsExactly(
+                        new Stage(Set.of("orders"), Set.of("checking"), NONE),
+                        new Stage(NONE, Set.of("paying"), NONE),
+                        new Stage(NONE, NONE, Set.of("paying")));
     }
 
     @Test

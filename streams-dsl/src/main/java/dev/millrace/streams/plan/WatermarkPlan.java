@@ -133,6 +133,11 @@ public final class WatermarkPlan {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether the records of several inputs of the application meet in an operator. */
+    public boolean mergesInputs() {
+        return topics.stream().anyMatch(topic -> peersOf(topic).size() > 1);
+    }
+
     /** Returns the function from the timestamp of a topic's record to an event time before which no waiting operator finds it late. */
     public LongUnaryOperator lateFromMs(String topic) {
         Step[] steps = waiting.stream()
