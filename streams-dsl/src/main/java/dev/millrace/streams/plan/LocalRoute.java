@@ -76,7 +76,10 @@ public record LocalRoute(String topic, Set<Integer> writers, Set<String> tables,
                             writer.sourceTopics(), inputs.tables().feeds().keySet());
         }
 
-        /** A store without a changelog, and a ranking with at-least-once, learn from the topic's offsets what a crash has undone. */
+        /**
+         * A store without a changelog, and a ranking with at-least-once, learn from the topic's offsets what a crash has undone. After a crash,
+         * their writers may run on another thread.
+         */
         private boolean takesRecordsAtOnce(SubTopology reader) {
             return !has(reader, StreamStep.MapAsync.class)
                     && reader.stores().stream().allMatch(StoreSpec::logged)

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,6 +37,7 @@ public final class LocalExchange {
 
     private static final class Lane {
         final LocalRoute route;
+        final List<StreamTask> writers;
 
         /** By partition. */
         final List<Input> readers;
@@ -46,10 +46,13 @@ public final class LocalExchange {
         boolean open;
         int nextPartition;
 
-        Lane(LocalRoute route, List<Input> readers, List<Input> tableInputs) {
+        Lane(LocalRoute route, List<StreamTask> tasks) {
             this.route = route;
-            this.readers = readers;
-            this.tableInputs = tableInputs;
+            this.writers = tasks.stream()
+                    .filter(task -> route.writers().contains(task.id().subTopology()))
+                    .toList();
+            this.readers = inputs(tasks, route.topic()::equals);
+            this.tableInputs = inputs(tasks, route.tableInputs()::contains);
         }
     }
 
@@ -73,10 +76,7 @@ public final class LocalExchange {
      */
     public void drain(List<StreamTask> tasks) {
         for (LocalRoute route : routes) {
-            lanes.put(
-                    route.topic(),
-                    new Lane(
-                            route, inputs(tasks, route.topic()::equals), inputs(tasks, route.tableInputs()::contains)));
+            lanes.put(route.topic(), new Lane(route, tasks));
         }
     }
 
@@ -143,14 +143,10 @@ public final class LocalExchange {
         return false;
     }
 
-    /** Returns whether a task reads a route whose writers have input left. After a crash, their records may be a replay. */
-    boolean awaitsWriters(StreamTask reader, List<StreamTask> tasks, InputLag lag) {
-        return reader.partitions().stream()
-                .map(partition -> lanes.get(partition.topic()))
-                .filter(Objects::nonNull)
-                .flatMap(lane -> tasks.stream()
-                        .filter(task -> lane.route.writers().contains(task.id().subTopology())))
-                .anyMatch(writer -> !writer.isCaughtUp(lag));
+    /** Returns whether records are still to come that bypass the partition: its writers have input left. */
+    public boolean hasMore(TopicPartition partition, InputLag lag) {
+        Lane lane = lanes.get(partition.topic());
+        return lane != null && lane.writers.stream().anyMatch(writer -> !writer.isCaughtUp(lag));
     }
 
     /** Ends the step that the readers have made within the steps of their writers. */

@@ -31,9 +31,6 @@ public final class StreamTask {
     private final InputMerge merge;
     private final Map<TopicPartition, InputQueue> byPartition = new HashMap<>();
 
-    /** Whether records that bypass their topic may still be a replay. */
-    boolean awaitsWriters;
-
     /**
      * Creates a task at its committed state.
      *
@@ -139,7 +136,7 @@ public final class StreamTask {
      * @return the number of processed records; less than the maximum if the time is up or if the task waits for new records or open calls
      */
     public int step(long nowMs, int recordsMax, InputLag lag, BooleanSupplier timeIsUp) {
-        if (graph.mayBeReplaying() && !awaitsWriters && isCaughtUp(lag)) {
+        if (graph.mayBeReplaying() && isCaughtUp(lag)) {
             graph.onCaughtUp();
         }
         graph.beforeStep();

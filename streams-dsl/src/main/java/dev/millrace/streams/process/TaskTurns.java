@@ -31,7 +31,6 @@ public final class TaskTurns {
         while (idle < tasks.size() && !timeIsUp) {
             next = next < tasks.size() ? next : 0;
             StreamTask task = tasks.get(next++);
-            task.awaitsWriters = task.graph().mayBeReplaying() && exchange.awaitsWriters(task, tasks, lag);
             int recordsMax = exchange.holds(task, lag) ? 0 : RECORDS_MAX;
             int processed = task.step(nowMs, recordsMax, lag, () -> clock.roughlyNowMs() >= deadlineMs);
             idle = processed == 0 ? idle + 1 : 0;

@@ -209,16 +209,14 @@ class LocalExchangeTest {
     }
 
     @Test
-    void a_reader_awaits_its_writers_while_they_have_input_left() {
+    void a_bypassed_partition_has_more_records_while_its_writers_have_input_left() {
         countWords();
         openAll();
-        StreamTask reader = tasks.get(tasks.size() - 1);
-        assertThat(exchange.awaitsWriters(reader, tasks, InputLag.NONE)).isFalse();
-        assertThat(exchange.awaitsWriters(
-                        reader, tasks, partition -> partition.topic().equals("in")))
-                .isTrue();
+        var bypassed = new TopicPartition(routes().get(0), 1);
+        assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isFalse();
+        assertThat(exchange.hasMore(bypassed, partition -> partition.topic().equals("in"))).isTrue();
         add("in", "k", "a");
-        assertThat(exchange.awaitsWriters(reader, tasks, InputLag.NONE)).isTrue();
+        assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isTrue();
     }
 
     @Test
