@@ -24,8 +24,13 @@ final class JsonReaders {
 
     private final Map<List<Object>, JsonReader> compiled = new HashMap<>();
 
-    /** Returns a reader that is compiled at its first use, since a type may contain itself. */
     JsonReader of(ConnectSchema schema, DeclaredType type) {
+        JsonReader general = lazy(schema, type);
+        return schema.isPlain() ? direct(type.boxed(), general) : general;
+    }
+
+    /** Returns a reader that is compiled at its first use, since a type may contain itself. */
+    private JsonReader lazy(ConnectSchema schema, DeclaredType type) {
         return compiled.computeIfAbsent(List.of(schema, type), pair -> new JsonReader() {
             private @Nullable JsonReader reader;
 
@@ -61,22 +66,24 @@ final class JsonReaders {
                     ? entries.read(json)
                     : converted.read(json);
         }
-        return schema.isPlain() ? direct(type.boxed(), converted) : converted;
+        return converted;
     }
 
-    /** Reads text and whole numbers without a conversion where the JSON has the wanted type. */
-    private static JsonReader direct(Class<?> type, JsonReader converted) {
+    /** Reads text and numbers without a conversion where the JSON has the wanted type. */
+    private static JsonReader direct(Class<?> type, JsonReader general) {
         if (type == String.class) {
-            return json -> json.hasToken(JsonToken.VALUE_STRING) ? json.getText() : converted.read(json);
+            return json -> json.hasToken(JsonToken.VALUE_STRING) ? json.getText() : general.read(json);
         } else if (type == Integer.class) {
-            return json -> isInt(json) ? (Object) json.getIntValue() : converted.read(json);
+            return json -> isInt(json) ? (Object) json.getIntValue() : general.read(json);
         } else if (type == Long.class) {
             return json -> json.hasToken(JsonToken.VALUE_NUMBER_INT)
                             && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER
                     ? (Object) json.getLongValue()
-                    : converted.read(json);
+                    : general.read(json);
+        } else if (type == BigDecimal.class) {
+            return json -> json.hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? json.getDecimalValue() : general.read(json);
         }
-        return converted;
+        return general;
     }
 
     private static boolean isInt(JsonParser json) throws IOException {
