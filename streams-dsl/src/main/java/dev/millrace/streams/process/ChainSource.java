@@ -33,8 +33,11 @@ final class ChainSource implements TaskGraph.Source {
         try {
             key = read(source.keyDeserializer, record, bytes);
             serde = source.serdes.value();
-            bytes = record.value();
-            value = read(source.valueDeserializer, record, bytes);
+            value = record instanceof LocalRecord local ? local.sharedValue() : null;
+            if (value == null) {
+                bytes = record.value();
+                value = read(source.valueDeserializer, record, bytes);
+            }
         } catch (RuntimeException e) {
             context.deserializationFailed(record, serde, bytes, e);
             return InputQueue.NO_TIMESTAMP;

@@ -6,6 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /** A record that has bypassed its repartition topic through the {@link LocalExchange}. Its offset is -1. */
@@ -13,6 +14,9 @@ final class LocalRecord extends ConsumerRecord<byte[], byte[]> {
 
     /** The record of the application's input that this one was made of. */
     final ConsumerRecord<byte[], byte[]> input;
+
+    private @Nullable Object shared;
+    private @Nullable Serializer<Object> serializer;
 
     /** Copies key and value, since a serializer may use its array again. */
     LocalRecord(
@@ -35,5 +39,22 @@ final class LocalRecord extends ConsumerRecord<byte[], byte[]> {
                 headers == null ? new RecordHeaders() : headers,
                 Optional.empty());
         this.input = input;
+    }
+
+    /** Gives a record without bytes its value as an object, which must be immutable. Only a dead letter needs the serializer. */
+    void share(Object value, Serializer<Object> valueSerializer) {
+        shared = value;
+        serializer = valueSerializer;
+    }
+
+    /** Returns the value as an object, or null if the reader has to deserialize it. */
+    @Nullable
+    Object sharedValue() {
+        return shared;
+    }
+
+    @Override
+    public byte[] value() {
+        return serializer == null ? super.value() : serializer.serialize(topic(), shared);
     }
 }

@@ -1,7 +1,6 @@
 package dev.millrace.streams.process;
 
 import java.util.function.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +43,6 @@ public interface RecordCollector {
                 record.value(),
                 record.timestamp(),
                 record.headers());
-    }
-
-    /**
-     * Has the task that would read a record process it at once, if the {@link LocalExchange} can.
-     *
-     * @param input the record that this one was made of
-     * @return false if the record has to be sent
-     */
-    default boolean passLocally(
-            String topic,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            long timestampMs,
-            @Nullable Headers headers,
-            ConsumerRecord<byte[], byte[]> input) {
-        return false;
     }
 
     /** Returns whether records that were sent after the last commit outlive a crash in part. Tasks then need an {@link OrderedCommit}. */

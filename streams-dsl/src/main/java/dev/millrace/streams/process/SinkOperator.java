@@ -6,12 +6,13 @@ import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.record.json.SchemaHeader;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.topic.RecordSerde;
+import dev.millrace.streams.state.FixedTypes;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes records to a topic. */
+/** Writes records to a topic, or passes them through its {@link Bypass}. */
 final class SinkOperator extends Operator {
 
     private final TaskContext task;
@@ -20,6 +21,7 @@ final class SinkOperator extends Operator {
     private final Serializer<Object> keySerializer;
     private final Serializer<Object> valueSerializer;
     private final boolean addsHeaders;
+    private final @Nullable Bypass bypass;
 
     @SuppressWarnings("unchecked")
     SinkOperator(OperatorSetup setup, TaskContext task, String topic, SerdeUse.Pair serdes) {
@@ -29,6 +31,7 @@ final class SinkOperator extends Operator {
         this.serdes = serdes;
         this.keySerializer = (Serializer<Object>) serdes.key().serde().serializer();
         this.valueSerializer = (Serializer<Object>) serdes.value().serde().serializer();
+        this.bypass = task.exchange.bypassOf(topic);
         this.addsHeaders =
                 serdes.key().serde() instanceof RecordSerde || serdes.value().serde() instanceof RecordSerde;
     }
@@ -49,14 +52,31 @@ final class SinkOperator extends Operator {
             task.serializationFailed(serdes.key(), key, e);
             return;
         }
+        Bypass open = bypass != null && bypass.isOpen() && task.hasRecord() ? bypass : null;
+        boolean shared = open != null && isReadAsItIs(value);
         byte[] valueBytes;
         try {
-            valueBytes = serialize(valueSerializer, headers, value);
+            valueBytes = shared ? null : serialize(valueSerializer, headers, value);
         } catch (RuntimeException e) {
             task.serializationFailed(serdes.value(), value, e);
             return;
         }
-        task.write(topic, keyBytes, valueBytes, timestampMs, headers);
+        headers = task.withSourceTime(headers, topic, timestampMs);
+        if (open == null) {
+            task.write(topic, keyBytes, valueBytes, timestampMs, headers);
+            return;
+        }
+        var record =
+                new LocalRecord(open.partitionOf(keyBytes), keyBytes, valueBytes, timestampMs, headers, task.record());
+        if (shared) {
+            record.share(value, valueSerializer);
+        }
+        open.pass(record);
+    }
+
+    /** Returns whether a reader can't tell a value from its copy. The program's own serde may change it. */
+    private boolean isReadAsItIs(@Nullable Object value) {
+        return serdes.value().serde() instanceof InferredSerde && value != null && FixedTypes.include(value);
     }
 
     /** The stored form has its own types, and the schema of the JSON that was read may be larger than the record. */

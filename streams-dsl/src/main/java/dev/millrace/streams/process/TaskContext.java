@@ -20,6 +20,7 @@ final class TaskContext implements OperatorContext {
 
     final TaskId taskId;
     final RecordCollector collector;
+    final LocalExchange exchange;
     final HeldChanges changes;
     final WatermarkPlan watermarks;
     final Counters counters;
@@ -46,6 +47,7 @@ final class TaskContext implements OperatorContext {
     TaskContext(TaskSetup task, TaskBlueprint blueprint) {
         this.taskId = task.id();
         this.collector = task.collector();
+        this.exchange = task.exchange();
         this.watermarks = task.watermarks();
         this.sourceTimes = new SourceTimes(watermarks);
         this.changes = new HeldChanges(collector, taskId.partition());
@@ -74,6 +76,10 @@ final class TaskContext implements OperatorContext {
         boolean had = hadRecords;
         hadRecords = false;
         return had;
+    }
+
+    boolean hasRecord() {
+        return record != null;
     }
 
     /** Returns the current record. */
@@ -110,15 +116,17 @@ final class TaskContext implements OperatorContext {
         return headers == null || !headers.iterator().hasNext() ? null : headers;
     }
 
+    /** Returns the headers of a sink's record, with its source time if a reader needs that. The given ones may be changed. */
+    @Nullable
+    Headers withSourceTime(@Nullable Headers given, String topic, long timestampMs) {
+        long sourceMs = sourceTimeMs(timestampMs);
+        return sourceMs > timestampMs ? sourceTimes.addTo(given, topic, timestampMs, sourceMs) : given;
+    }
+
     /** Sends a record of a sink. Only these may be left out: a refused change of a store or dead letter fails the task. */
     void write(
-            String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers given) {
-        long sourceMs = sourceTimeMs(timestampMs);
-        Headers headers = sourceMs > timestampMs ? sourceTimes.addTo(given, topic, timestampMs, sourceMs) : given;
+            String topic, byte @Nullable [] key, byte @Nullable [] value, long timestampMs, @Nullable Headers headers) {
         ConsumerRecord<byte[], byte[]> origin = record;
-        if (origin != null && collector.passLocally(topic, key, value, timestampMs, headers, origin)) {
-            return;
-        }
         if (policy.production() == FailureResponse.FAIL) {
             collector.send(topic, RecordCollector.BY_KEY, key, value, timestampMs, headers);
             return;

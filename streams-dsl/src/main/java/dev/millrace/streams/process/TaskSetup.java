@@ -19,16 +19,17 @@ public record TaskSetup(
         RecordCollector collector,
         Counters counters,
         Tables tables,
-        WatermarkPlan watermarks) {
+        WatermarkPlan watermarks,
+        LocalExchange exchange) {
 
-    /** Creates the surroundings of a task whose clocks move with each record. */
+    /** Creates the surroundings of a task whose clocks move with each record, and which writes all its topics. */
     public TaskSetup(
             TaskId id,
             Map<TopicPartition, @Nullable OffsetAndMetadata> committed,
             RecordCollector collector,
             Counters counters,
             Tables tables) {
-        this(id, committed, collector, counters, tables, WatermarkPlan.NONE);
+        this(id, committed, collector, counters, tables, WatermarkPlan.NONE, LocalExchange.NONE);
     }
 
     /** Creates the surroundings of a task whose tables are in memory. */

@@ -2,7 +2,6 @@ package dev.millrace.streams.runtime;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.process.LocalExchange;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,7 +32,7 @@ final class LocalRouting {
     /** Call it before the tasks process records. */
     void update(ProducerSession session) throws InterruptedException {
         LocalExchange exchange = tasks.exchange;
-        if (exchange.routes().isEmpty()) {
+        if (exchange.topics().isEmpty()) {
             return;
         }
         if (checkedGeneration != tasks.generation() && tasks.allBuilt() && hasAllPartitions()) {
@@ -41,8 +40,7 @@ final class LocalRouting {
                 session.awaitSent();
                 committer.request(); // With exactly-once, only a commit makes those records readable.
             }
-            ends = new InputProgress(engine, admin)
-                    .ends(exchange.routes().stream().map(LocalRoute::topic).collect(Collectors.toSet()));
+            ends = new InputProgress(engine, admin).ends(exchange.topics());
             exchange.drain(tasks.builtTasks());
         }
         checkedGeneration = tasks.generation();

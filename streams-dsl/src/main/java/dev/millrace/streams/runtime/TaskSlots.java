@@ -284,11 +284,12 @@ final class TaskSlots {
         slot.built(factory.create(new TaskSetup(
                 slot.id,
                 offsets,
-                exchange.before(session),
+                session,
                 engine.counters(),
                 (topic, owner) -> tables.open(slot, topic, owner),
                 engine.watermarkPlan.withPartitions(
-                        topic -> consumer.partitionsFor(topic).size()))));
+                        topic -> consumer.partitionsFor(topic).size()),
+                exchange)));
         tables.resumeUnlogged(slot);
         slot.task().graph().changelogs().forEach((topic, store) -> {
             var changelog = new TopicPartition(topic, slot.id.partition());

@@ -19,7 +19,7 @@ import java.util.UUID;
  * Knows the types whose objects can't change. A store and the program can share such an object; with any other type, a
  * change on one side would show on the other.
  */
-final class FixedTypes {
+public final class FixedTypes {
 
     private static final Set<Class<?>> PLAIN = Set.of(
             String.class,
@@ -51,7 +51,7 @@ final class FixedTypes {
 
     private FixedTypes() {}
 
-    static boolean include(Object value) {
+    public static boolean include(Object value) {
         Class<?> type = value.getClass();
         return type == Long.class || type == String.class || FIXED.get(type);
     }

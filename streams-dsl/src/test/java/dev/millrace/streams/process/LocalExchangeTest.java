@@ -13,6 +13,8 @@ import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.plan.WatermarkPlan;
+import dev.millrace.streams.state.table.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class LocalExchangeTest {
 
     private static final int PARTITIONS = 3;
+    private static final String DEAD_LETTERS = "dead";
 
     private final StreamsBuilder builder = new StreamsBuilder();
     private final List<StreamTask> tasks = new ArrayList<>();
@@ -38,6 +42,7 @@ class LocalExchangeTest {
     /** The records that were written to topics, and not read yet. */
     private final List<ConsumerRecord<byte[], byte[]>> written = new ArrayList<>();
 
+    private FailurePolicy policy = FailurePolicy.FAIL_ALWAYS;
     private LocalExchange exchange;
 
     private InternalTopics topics() {
@@ -51,20 +56,28 @@ class LocalExchangeTest {
     private void buildTasks() {
         InternalTopics topics = topics();
         Settings settings = Settings.parse(Map.of("application.id", "app", "bootstrap.servers", "127.0.0.1:1"));
-        var blueprint = new TaskBlueprint(topics, settings.defaults(), FailurePolicy.FAIL_ALWAYS, 0, new Counters());
+        var blueprint = new TaskBlueprint(topics, settings.defaults(), policy, 0, new Counters());
         exchange = new LocalExchange(LocalRoute.of(topics, true));
-        RecordCollector collector = exchange.before((topic, partition, key, value, timestampMs, headers) -> {
-            if (topics.repartitionTopics().contains(topic)) {
+        RecordCollector collector = (topic, partition, key, value, timestampMs, headers) -> {
+            if (topics.repartitionTopics().contains(topic) || topic.equals(DEAD_LETTERS)) {
                 written.add(record(topic, BuiltInPartitioner.partitionForKey(key, PARTITIONS), key, value));
             }
-        });
+        };
         for (SubTopology sub : topics.plan().subTopologies()) {
             for (int partition = 0; partition < PARTITIONS; partition++) {
-                var inputs = new HashMap<TopicPartition, Long>();
+                var inputs = new HashMap<TopicPartition, OffsetAndMetadata>();
                 for (String topic : sub.sourceTopics()) {
-                    inputs.put(new TopicPartition(topics.physical(topic), partition), -1L);
+                    inputs.put(new TopicPartition(topics.physical(topic), partition), null);
                 }
-                tasks.add(new StreamTask(new TaskId(sub.id(), partition), sub, blueprint, collector, inputs));
+                var setup = new TaskSetup(
+                        new TaskId(sub.id(), partition),
+                        inputs,
+                        collector,
+                        blueprint.counters(),
+                        Tables.IN_MEMORY,
+                        WatermarkPlan.NONE,
+                        exchange);
+                tasks.add(new StreamTask(setup, sub, blueprint));
             }
         }
     }
@@ -190,6 +203,48 @@ class LocalExchangeTest {
         assertThatThrownBy(() -> process(InputLag.NONE)).hasMessageContaining("failed, topic=in partition=0 offset=0");
     }
 
+    record Word(String text) {}
+
+    @Test
+    void the_reader_gets_a_copy_of_a_value_that_can_change() {
+        var word = new Word("a");
+        var words = new ArrayList<>(List.of(word));
+        var received = new ArrayList<Object>();
+        builder.stream("in", String.class)
+                .flatMapValues(text -> List.<Object>of(word, words))
+                .groupByKey()
+                .aggregate(() -> false, (key, value, any) -> received.add(value));
+        buildTasks();
+        openAll();
+        add("in", "k", "a");
+        process(InputLag.NONE);
+
+        assertThat(received).containsExactly(word, words);
+        assertThat(received.get(0)).isSameAs(word);
+        assertThat(received.get(1)).isNotSameAs(words);
+    }
+
+    @Test
+    void a_dead_letter_has_the_same_bytes_with_and_without_the_topic() {
+        policy = new FailurePolicy(FailureResponse.FAIL, FailureResponse.CONTINUE, FailureResponse.FAIL, DEAD_LETTERS);
+        builder.stream("in", String.class)
+                .mapValues(text -> new Word(text))
+                .groupByKey()
+                .aggregate(() -> 0, (key, word, sum) -> sum + Integer.parseInt(word.text()));
+        buildTasks();
+        add("in", "k", "one");
+        process(InputLag.NONE);
+        fetchWritten();
+        process(InputLag.NONE);
+
+        openAll();
+        add("in", "k", "one");
+        process(InputLag.NONE);
+
+        assertThat(written).extracting(ConsumerRecord::topic).containsExactly(DEAD_LETTERS, DEAD_LETTERS);
+        assertThat(written.get(1).value()).isNotEmpty().isEqualTo(written.get(0).value());
+    }
+
     @Test
     void the_rows_of_a_table_go_before_the_records_that_join_it() {
         joinOrders();
@@ -214,7 +269,8 @@ class LocalExchangeTest {
         openAll();
         var bypassed = new TopicPartition(routes().get(0), 1);
         assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isFalse();
-        assertThat(exchange.hasMore(bypassed, partition -> partition.topic().equals("in"))).isTrue();
+        assertThat(exchange.hasMore(bypassed, partition -> partition.topic().equals("in")))
+                .isTrue();
         add("in", "k", "a");
         assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isTrue();
     }

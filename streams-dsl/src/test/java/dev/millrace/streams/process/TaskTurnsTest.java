@@ -40,7 +40,7 @@ class TaskTurnsTest {
     }
 
     private final HandMovedClock clock = new HandMovedClock();
-    private final TaskTurns turns = new TaskTurns(clock, new LocalExchange(List.of()));
+    private final TaskTurns turns = new TaskTurns(clock, LocalExchange.NONE);
     private final List<String> processed = new ArrayList<>();
     private final TopologyPlan plan = plan();
 

@@ -22,7 +22,7 @@ class ConsumerLagTest {
             consumer.updateEndOffsets(Map.of(IN, 5L));
             var lag = new ConsumerLag(
                     consumer,
- new LocalExchange(List.of()),
+                    LocalExchange.NONE,
                     Settings.parse(
                             Map.of("application.id", "test", "bootstrap.servers", "none:0", "max.task.idle.ms", -1)));
 

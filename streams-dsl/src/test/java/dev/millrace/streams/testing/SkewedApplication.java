@@ -8,6 +8,7 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.OperatorChain;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
@@ -153,7 +154,13 @@ final class SkewedApplication {
             uncommitted.clear();
             committed.forEach((input, offset) -> positions.put(input, offset.offset()));
             var setup = new TaskSetup(
-                    new TaskId(sub.id(), partition), new HashMap<>(committed), this::send, counters, tables, plan);
+                    new TaskId(sub.id(), partition),
+                    new HashMap<>(committed),
+                    this::send,
+                    counters,
+                    tables,
+                    plan,
+                    LocalExchange.NONE);
             chain = new OperatorChain(sub, setup, blueprint);
             running = new StreamTask(setup, chain);
             tables.restore(chain.changelogs());

@@ -126,6 +126,8 @@ final class JsonRecordReader {
         return new Field(
                 name,
                 component,
-                component == RecordMapping.NONE ? JsonParser::skipChildren : readers.of(schema, mapping.type(component)));
+                component == RecordMapping.NONE
+                        ? JsonParser::skipChildren
+                        : readers.of(schema, mapping.type(component)));
     }
 }

@@ -1,0 +1,144 @@
+package dev.millrace.streams.process;
+
+import dev.millrace.streams.plan.LocalRoute;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way around one repartition topic, from the tasks that write it to those that read it. One thread only.
+ *
+ * <pre>
+ *   CLOSED ── the thread has all tasks ──▶ DRAINING ── the topic is processed to its end ──▶ OPEN
+ *      ▲                                                                                      │
+ *      └───────────────────────────────── a task comes or goes ───────────────────────────────┘
+ * </pre>
+ *
+ * <p>The writers wait while it drains, so no record overtakes one in the topic.
+ */
+final class Bypass {
+
+    private enum State {
+        CLOSED,
+        DRAINING,
+        OPEN
+    }
+
+    private record Input(StreamTask task, TopicPartition partition) {}
+
+    private final LocalRoute route;
+
+    /** The ways of the tables whose rows go before the records of this one. */
+    private final List<Bypass> tables;
+
+    private State state = State.CLOSED;
+    private List<StreamTask> writers = List.of();
+
+    /** By partition. */
+    private List<Input> readers = List.of();
+
+    private List<Input> tableInputs = List.of();
+    private int nextPartition;
+
+    Bypass(LocalRoute route, List<Bypass> tables) {
+        this.route = route;
+        this.tables = tables;
+    }
+
+    void close() {
+        enter(State.CLOSED, List.of());
+    }
+
+    void drain(List<StreamTask> tasks) {
+        enter(State.DRAINING, tasks);
+    }
+
+    private void enter(State next, List<StreamTask> tasks) {
+        state = next;
+        writers = tasks.stream()
+                .filter(task -> route.writers().contains(task.id().subTopology()))
+                .toList();
+        readers = inputs(tasks, route.topic()::equals);
+        tableInputs = inputs(tasks, route.tableInputs()::contains);
+    }
+
+    private static List<Input> inputs(List<StreamTask> tasks, Predicate<String> isWanted) {
+        var inputs = new ArrayList<Input>();
+        for (StreamTask task : tasks) {
+            for (TopicPartition partition : task.partitions()) {
+                if (isWanted.test(partition.topic())) {
+                    inputs.add(new Input(task, partition));
+                }
+            }
+        }
+        return inputs;
+    }
+
+    void openIfDrained(Predicate<TopicPartition> isFetched) {
+        if (state == State.DRAINING
+                && readers.stream()
+                        .allMatch(reader -> isFetched.test(reader.partition)
+                                && reader.task.buffered(reader.partition) == 0
+                                && !reader.task.graph().isBackfilling())) {
+            state = State.OPEN;
+        }
+    }
+
+    boolean isOpen() {
+        return state == State.OPEN;
+    }
+
+    boolean holds(StreamTask task, InputLag lag) {
+        return writers.contains(task) && (!isOpen() || hasFullReader() || awaitsRows(lag));
+    }
+
+    private boolean hasFullReader() {
+        for (Input reader : readers) {
+            if (reader.task.graph().isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean awaitsRows(InputLag lag) {
+        for (Bypass rows : tables) {
+            if (lag.tablesLoading() || !rows.isOpen()) {
+                return true;
+            }
+        }
+        for (Input input : tableInputs) {
+            if (input.task.buffered(input.partition) > 0 || lag.hasMore(input.partition)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasMore(InputLag lag) {
+        return writers.stream().anyMatch(writer -> !writer.isCaughtUp(lag));
+    }
+
+    /** Returns the partition that a producer would choose. The way must be open. */
+    TopicPartition partitionOf(byte @Nullable [] key) {
+        int hash = key == null ? nextPartition++ : Utils.murmur2(key);
+        return readers.get(Utils.toPositive(hash) % readers.size()).partition;
+    }
+
+    /** Has the reader of the record's partition process it at once. */
+    void pass(LocalRecord record) {
+        Input reader = readers.get(record.partition());
+        reader.task.processNow(reader.partition, record);
+    }
+
+    void afterSteps(long nowMs) {
+        if (isOpen()) {
+            for (Input reader : readers) {
+                reader.task.graph().afterStep(nowMs);
+            }
+        }
+    }
+}
