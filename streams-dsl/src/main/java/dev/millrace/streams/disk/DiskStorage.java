@@ -118,6 +118,11 @@ public final class DiskStorage implements TableStorage {
     }
 
     @Override
+    public synchronized boolean admits(int keyHash) {
+        return rows.admits(keyHash);
+    }
+
+    @Override
     public synchronized long estimatedRows() {
         requireOpen();
         try {
@@ -186,7 +191,7 @@ public final class DiskStorage implements TableStorage {
     private RocksStorage openRocks() {
         RocksOptions options = budget.acquireRocks();
         try {
-            var opened = new RocksStorage(folder.resolve(ROCKSDB), options);
+            var opened = new RocksStorage(folder.resolve(ROCKSDB), options, budget.recentKeys());
             rows = opened;
             return opened;
         } catch (StorageFailure e) {

@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryBudget {
 
+    /** The least memory that a cached row takes. */
+    private static final int CACHED_ROW_BYTES = 128;
+
     private final long rowBytesMax;
     private final long totalBytes;
     private final AtomicInteger threads = new AtomicInteger();
     private final AtomicLong snapshotBytes = new AtomicLong();
     private @Nullable RocksOptions rocks;
+    private @Nullable RecentKeys recentKeys;
     private int databases;
 
     public MemoryBudget(long totalBytes, long heapBytesMax) {
@@ -47,6 +51,14 @@ public final class MemoryBudget {
         }
         databases++;
         return rocks;
+    }
+
+    /** Returns the recent keys of all tables: about as many as the caches can hold. */
+    synchronized RecentKeys recentKeys() {
+        if (recentKeys == null) {
+            recentKeys = new RecentKeys(rowBytesMax / CACHED_ROW_BYTES);
+        }
+        return recentKeys;
     }
 
     synchronized void releaseRocks() {

@@ -36,13 +36,19 @@ final class RocksOptions implements AutoCloseable {
     private static final long MANIFEST_BYTES_MAX = 1024 * 1024;
 
     // Checkpoints make many small files. With RocksDB's defaults, each few of them cause the rewrite of a large one.
-    private static final int SORTED_RUNS_MAX = 7;
+    // A look-up skips a run by its filter, so more runs cost it little, and the files of a restoration can stay as they
+    // are.
+    private static final int SORTED_RUNS_MAX = 12;
     private static final int MERGED_SIZE_PERCENT = 50;
+
+    /** RocksDB counts all runs but the oldest as garbage, which those of a restoration are not. Merging by size limits the real garbage. */
+    private static final int SIZE_AMPLIFICATION_PERCENT_MAX = 100 * SORTED_RUNS_MAX;
 
     final Options partitionedFilters;
     final Options wholeFilters;
-    private final long filterBytesMax;
+    private final long metadataBytesMax;
     private final AtomicLong filterBytes = new AtomicLong();
+    private final AtomicLong indexBytes = new AtomicLong();
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
     private final BloomFilter filter;
@@ -53,7 +59,7 @@ final class RocksOptions implements AutoCloseable {
                 memoryBytes, memoryBytes < SHARDED_CACHE_BYTES_MIN ? 0 : CACHE_SHARD_BITS, false, INDEX_SHARE);
         writeBuffers = new WriteBufferManager(memoryBytes / 2, cache);
         filter = new BloomFilter(FILTER_BITS_PER_KEY);
-        filterBytesMax = memoryBytes / 3;
+        metadataBytesMax = memoryBytes / 3;
         partitionedFilters = options(true);
         wholeFilters = options(false);
     }
@@ -76,6 +82,8 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxWriteBufferNumber(3)
                 .setCompactionStyle(CompactionStyle.UNIVERSAL)
                 .setLevel0FileNumCompactionTrigger(SORTED_RUNS_MAX)
+                .setLevel0SlowdownWritesTrigger(2 * SORTED_RUNS_MAX)
+                .setLevel0StopWritesTrigger(3 * SORTED_RUNS_MAX)
                 .setCompressionType(CompressionType.NO_COMPRESSION)
                 .setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors()))
                 .setMaxFileOpeningThreads(1)
@@ -85,18 +93,25 @@ final class RocksOptions implements AutoCloseable {
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0);
         try (var compaction = new CompactionOptionsUniversal()) {
-            options.setCompactionOptionsUniversal(compaction.setSizeRatio(MERGED_SIZE_PERCENT));
+            options.setCompactionOptionsUniversal(compaction
+                    .setSizeRatio(MERGED_SIZE_PERCENT)
+                    .setMaxSizeAmplificationPercent(SIZE_AMPLIFICATION_PERCENT_MAX));
         }
         return options;
     }
 
-    void addFilterBytes(long difference) {
-        filterBytes.addAndGet(difference);
+    void addMetadataBytes(long filterDifference, long indexDifference) {
+        filterBytes.addAndGet(filterDifference);
+        indexBytes.addAndGet(indexDifference);
     }
 
     /** Returns whether the cache can hold the filters of all open databases, with room for indexes and write buffers. */
     boolean filtersFit() {
-        return filterBytes.get() <= filterBytesMax;
+        return filterBytes.get() <= metadataBytesMax;
+    }
+
+    boolean filtersAndIndexesFit() {
+        return filterBytes.get() + indexBytes.get() <= metadataBytesMax;
     }
 
     /** Unpacks and loads the native library, once per JVM. */

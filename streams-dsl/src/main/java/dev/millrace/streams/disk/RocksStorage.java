@@ -13,9 +13,11 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -37,19 +39,36 @@ final class RocksStorage implements TableStorage {
     private static final byte[] AFTER_ROWS = {ROW_PREFIX + 1};
 
     private static final int INGESTED_ROWS_MIN = 100_000;
+    /** A scan seeks in each sorted run, so a table with scans keeps fewer than {@link RocksOptions} allows. */
+    private static final int SCANNED_RUNS_MAX = 7;
+
+    /**
+     * One in so many look-ups leaves its blocks in the cache. A block that is read often gets there soon, and most others cost no insertion
+     * and no eviction.
+     */
+    private static final int LOOKUPS_PER_CACHING = 16;
+
     private static final int BUFFERED_KEY_BYTES_MAX = 512;
     private static final int BUFFERED_VALUE_BYTES_MAX = 4096;
 
     private final RocksDB database;
-    private final Filters filters;
+    private final MetadataBlocks metadata;
+    private final RecentKeys recentKeys;
     private final Path incoming;
-    private final ReadOptions reading;
+    private final ReadOptions caching;
+    private final ReadOptions notCaching;
     private final ByteBuffer keyBuffer = ByteBuffer.allocateDirect(1 + BUFFERED_KEY_BYTES_MAX);
     private final ByteBuffer valueBuffer = ByteBuffer.allocateDirect(BUFFERED_VALUE_BYTES_MAX);
     private final Set<Scan> scans = new HashSet<>();
     private byte[] deletedBelow = KeyRange.ALL.from();
+    /** Such a value is read twice, the second time from the cache. */
+    private boolean hasLongValues;
 
-    RocksStorage(Path folder, RocksOptions shared) {
+    private boolean scanned;
+    private boolean keepsFewRuns;
+
+    RocksStorage(Path folder, RocksOptions shared, RecentKeys recentKeys) {
+        this.recentKeys = recentKeys;
         this.incoming = folder.resolve("incoming");
         try {
             // After a crash it may be a second link to a file of the database, which a new write would overwrite.
@@ -60,10 +79,11 @@ final class RocksStorage implements TableStorage {
         } catch (IOException e) {
             throw new StorageFailure(e, false);
         }
-        reading = new ReadOptions();
-        filters = new Filters(database, shared);
+        caching = new ReadOptions();
+        notCaching = new ReadOptions().setFillCache(false);
+        metadata = new MetadataBlocks(database, shared);
         try {
-            filters.account();
+            metadata.account();
         } catch (RocksDBException e) {
             close();
             throw failure(e);
@@ -89,11 +109,13 @@ final class RocksStorage implements TableStorage {
             // For an absent key, the get() of arrays throws and catches a C++ exception, which takes longer than the
             // look-up.
             keyBuffer.clear().put(ROW_PREFIX).put(key).flip();
-            int length = database.get(reading, keyBuffer, valueBuffer.clear());
+            boolean caches = hasLongValues || ThreadLocalRandom.current().nextInt(LOOKUPS_PER_CACHING) == 0;
+            int length = database.get(caches ? caching : notCaching, keyBuffer, valueBuffer.clear());
             if (length == RocksDB.NOT_FOUND) {
                 return null;
             }
             if (length > BUFFERED_VALUE_BYTES_MAX) {
+                hasLongValues = true;
                 return database.get(rowKey(key));
             }
             byte[] value = new byte[length];
@@ -105,9 +127,15 @@ final class RocksStorage implements TableStorage {
     }
 
     @Override
+    public boolean admits(int keyHash) {
+        return recentKeys.add(hashCode(), keyHash);
+    }
+
+    @Override
     public Cursor scan(KeyRange range, boolean forward) {
         var scan = new Scan(range, forward);
         scans.add(scan);
+        scanned = true;
         return scan;
     }
 
@@ -123,7 +151,13 @@ final class RocksStorage implements TableStorage {
     @Override
     public void write(List<Row> changes, byte[] floor, Checkpoint checkpoint) {
         try (var batch = new WriteBatch()) {
-            Options fileOptions = filters.choose();
+            Options fileOptions = metadata.choose();
+            if (scanned && !keepsFewRuns) {
+                database.setOptions(MutableColumnFamilyOptions.builder()
+                        .setLevel0FileNumCompactionTrigger(SCANNED_RUNS_MAX)
+                        .build());
+                keepsFewRuns = true;
+            }
             if (Arrays.compareUnsigned(deletedBelow, floor) < 0) {
                 batch.deleteRange(rowKey(deletedBelow), rowKey(floor));
             }
@@ -139,7 +173,7 @@ final class RocksStorage implements TableStorage {
                 ingest(changes, checkpoint, fileOptions);
             }
             deletedBelow = floor;
-            filters.account();
+            metadata.account();
         } catch (RocksDBException e) {
             throw failure(e);
         } catch (IOException e) {
@@ -193,8 +227,9 @@ final class RocksStorage implements TableStorage {
     @Override
     public void close() {
         List.copyOf(scans).forEach(Scan::close);
-        filters.close();
-        reading.close();
+        metadata.close();
+        caching.close();
+        notCaching.close();
         database.close();
     }
 

@@ -81,7 +81,7 @@ final class EntryCache implements TableOwner {
 
     /** Implements {@link TaskStore#scan}. */
     byte @Nullable [] scan(byte[] position, int entriesMax, Consumer<StateEntry> action) {
-        prepareCheckpoint();
+        saveAll(false);
         return scanTable(position, entriesMax, action);
     }
 
@@ -105,6 +105,7 @@ final class EntryCache implements TableOwner {
         }
         byte[] key = rowKey(format.keyOf(entry), entry.windowStartMs);
         byte[] row = table.get(key);
+        entry.usedOnce = !table.admits(entry.hash);
         if (row != null) {
             fill(entry, withoutPrefix(row), prefix(row));
             entry.stored = true;
@@ -204,15 +205,23 @@ final class EntryCache implements TableOwner {
 
     @Override
     public byte[] prepareCheckpoint() {
+        saveAll(true);
+        return new byte[0];
+    }
+
+    private void saveAll(boolean dropsUsedOnce) {
         for (StateEntry entry : unsaved) {
-            if (entry.unsaved) {
-                save(entry);
-            } else {
+            if (!entry.unsaved) {
+                heapBytes -= entry.heapBytes;
+                continue;
+            }
+            save(entry);
+            if (dropsUsedOnce && entry.usedOnce && !entry.dirty) {
+                entries.remove(entry);
                 heapBytes -= entry.heapBytes;
             }
         }
         unsaved = new ArrayList<>();
-        return new byte[0];
     }
 
     private void save(StateEntry entry) {

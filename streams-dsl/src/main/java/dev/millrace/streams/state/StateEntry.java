@@ -42,6 +42,8 @@ public final class StateEntry {
     boolean stored;
     /** Whether the next checkpoint has to write the value. */
     boolean unsaved;
+    /** Whether the entry leaves the memory once a checkpoint has its value. */
+    boolean usedOnce;
     /** The heap that is accounted for this entry. */
     int heapBytes;
 

@@ -9,6 +9,7 @@ import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.state.PlainTableOwner;
 import dev.millrace.streams.state.table.ByteTable;
+import dev.millrace.streams.state.table.KeyRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,20 +121,68 @@ class LargeTableTest {
     }
 
     @Test
-    void filters_are_whole_until_they_outgrow_a_third_of_the_cache() throws IOException {
+    void filters_are_whole_and_pinned_until_they_outgrow_a_third_of_the_cache() throws IOException {
         try (DiskStorage storage = open(root, 3L * MANY, TIGHT)) {
             ByteTable table = table(storage);
             restoreMany(table, "v");
             table.checkpoint(Uuid.ZERO_UUID, 1, 0, true);
-            assertThat(presentOptions()).contains("partition_filters=false");
+            assertThat(presentOptions())
+                    .contains("partition_filters=false", "unpartitioned_pinning=kAll", "partition_pinning=kAll");
 
             table.put(key(1), bytes("new"));
             table.checkpoint(Uuid.ZERO_UUID, 2, 0, true);
 
             assertThat(presentOptions())
-                    .contains("partition_filters=true", "pin_l0_filter_and_index_blocks_in_cache=false");
+                    .contains("partition_filters=true", "unpartitioned_pinning=kNone", "partition_pinning=kNone");
             assertThat(storage.get(key(1))).isEqualTo(bytes("new"));
             assertThat(storage.get(key(2))).isEqualTo(bytes("v"));
+        }
+    }
+
+    @Test
+    void indexes_that_outgrow_the_cache_are_not_pinned() throws IOException {
+        try (DiskStorage storage = open(root, 5L * MANY, TIGHT)) {
+            ByteTable table = table(storage);
+            restoreMany(table, "v".repeat(300));
+            table.checkpoint(Uuid.ZERO_UUID, 1, 0, true);
+            table.checkpoint(Uuid.ZERO_UUID, 2, 0, true);
+
+            assertThat(presentOptions()).contains("unpartitioned_pinning=kAll", "partition_pinning=kNone");
+        }
+    }
+
+    @Test
+    void a_changed_row_stays_cached_only_if_its_key_repeats() {
+        try (DiskStorage storage = open(root, ROOMY, ROOMY)) {
+            ByteTable table = table(storage);
+            restoreMany(table, "v");
+            table.checkpoint(Uuid.ZERO_UUID, 1, 0, true);
+
+            assertThat(table.get(key(1))).isEqualTo(bytes("v"));
+            table.put(key(1), bytes("once"));
+            table.checkpoint(Uuid.ZERO_UUID, 2, 0, false);
+            assertThat(table.heapBytes()).isZero();
+
+            assertThat(table.get(key(1))).isEqualTo(bytes("once"));
+            table.put(key(1), bytes("twice"));
+            table.checkpoint(Uuid.ZERO_UUID, 3, 0, false);
+            assertThat(table.heapBytes()).isPositive();
+        }
+    }
+
+    @Test
+    void a_table_with_scans_keeps_fewer_sorted_runs() throws IOException {
+        try (DiskStorage storage = open(root, ROOMY, TIGHT)) {
+            ByteTable table = table(storage);
+            table.put(key(1), bytes("v"));
+            table.checkpoint(Uuid.ZERO_UUID, 1, 0, true);
+            table.checkpoint(Uuid.ZERO_UUID, 2, 0, true);
+            assertThat(presentOptions()).contains("level0_file_num_compaction_trigger=12");
+
+            table.scan(KeyRange.ALL, true).close();
+            table.checkpoint(Uuid.ZERO_UUID, 3, 0, true);
+
+            assertThat(presentOptions()).contains("level0_file_num_compaction_trigger=7", "partition_filters=false");
         }
     }
 

@@ -7,8 +7,12 @@ import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.StoreSpec;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Checkpoint;
+import dev.millrace.streams.state.table.Cursor;
+import dev.millrace.streams.state.table.KeyRange;
 import dev.millrace.streams.state.table.MemoryStorage;
+import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
+import dev.millrace.streams.state.table.TableStorage;
 import dev.millrace.streams.state.table.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
@@ -34,6 +39,54 @@ class EntryCacheTest {
         public String toString() {
             return Arrays.toString(key) + Arrays.toString(value) + timeMs;
         }
+    }
+
+    /** Admits half of the keys to the cache. */
+    private record Selective(MemoryStorage rows) implements TableStorage {
+        @Override
+        public boolean admits(int keyHash) {
+            return keyHash % 2 == 0;
+        }
+
+        @Override
+        public Checkpoint checkpoint() {
+            return rows.checkpoint();
+        }
+
+        @Override
+        public byte[] get(byte[] key) {
+            return rows.get(key);
+        }
+
+        @Override
+        public Cursor scan(KeyRange range, boolean forward) {
+            return rows.scan(range, forward);
+        }
+
+        @Override
+        public long estimatedRows() {
+            return rows.estimatedRows();
+        }
+
+        @Override
+        public void write(List<Row> changes, byte[] floor, Checkpoint checkpoint) {
+            rows.write(changes, floor, checkpoint);
+        }
+    }
+
+    @Test
+    void a_checkpoint_drops_the_entries_that_the_storage_does_not_admit() {
+        restart();
+        table.checkpoint(Uuid.ZERO_UUID, 0, 0, false);
+        TaskStore store = restart();
+        IntStream.range(0, 100).forEach(number -> swap(store, "k" + number, 0, 1L));
+        store.flush();
+
+        table.checkpoint(Uuid.ZERO_UUID, changelog.size(), 0, false);
+
+        assertThat(store.size()).isBetween(25, 75);
+        assertThat(IntStream.range(0, 100).mapToObj(number -> swap(store, "k" + number, 0, 2L)))
+                .containsOnly(1L);
     }
 
     @Test
@@ -78,7 +131,7 @@ class EntryCacheTest {
     private TaskStore restart() {
         TaskStore store = store(changelog, (topic, opening) -> {
             owner = opening;
-            table = new ByteTable(storage, opening);
+            table = new ByteTable(new Selective(storage), opening);
             return table;
         });
         Checkpoint checkpoint = storage.checkpoint();

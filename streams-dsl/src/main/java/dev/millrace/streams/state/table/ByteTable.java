@@ -52,6 +52,8 @@ public final class ByteTable {
         final byte[] key;
         byte @Nullable [] value;
         boolean changed;
+        /** Whether the slot stays once its change is written. */
+        boolean admitted;
         /** Whether the storage has the key; null while that is unknown. */
         @Nullable
         Boolean stored;
@@ -98,10 +100,16 @@ public final class ByteTable {
         if (cachesReads) {
             probe.value = value;
             probe.stored = value != null;
+            probe.admitted = storage.admits(probe.hashCode());
             slots.put(probe, probe);
             slotBytes += SLOT_BYTES + key.length + length(value);
         }
         return value;
+    }
+
+    /** Does the same as {@link TableStorage#admits}, for an owner with a cache. */
+    public synchronized boolean admits(int keyHash) {
+        return storage.admits(keyHash);
     }
 
     /** Sets the value of a key. Null deletes it. */
@@ -288,9 +296,9 @@ public final class ByteTable {
         scanned = false;
     }
 
-    /** Keeps a row only if its key has been looked up. Joins, for one, read by scans alone. */
+    /** Keeps a row only if its key has been looked up repeatedly. Joins, for one, read by scans alone. */
     private void markStored(Slot slot) {
-        if (slot.value == null || slot.stored == null) {
+        if (slot.value == null || !slot.admitted) {
             slots.remove(slot);
             slotBytes -= SLOT_BYTES + slot.key.length + length(slot.value);
         } else {

@@ -25,6 +25,14 @@ public interface TableStorage extends AutoCloseable {
     }
 
     /**
+     * Notes that a cache lacked a key, and returns whether the row should stay cached once its change is written. A large table admits
+     * only keys that were read a short time ago: rows that are used once would push the others out, and make the heap grow.
+     */
+    default boolean admits(int keyHash) {
+        return true;
+    }
+
+    /**
      * Applies changes and their checkpoint. After a crash, all of them are present or none.
      *
      * @param changes in the order of their keys, none below the floor
