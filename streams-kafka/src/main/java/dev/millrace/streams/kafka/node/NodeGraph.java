@@ -53,7 +53,7 @@ public final class NodeGraph implements TaskGraph {
     private NodeGraph openStores() {
         context.setSystemTimeMs(environment.clock().millis());
         try {
-            stores.all().values().forEach(store -> store.init(context, store));
+            stores.open(context);
         } catch (RuntimeException e) {
             close();
             throw Failures.toEngine(e, context.taskId(), "opening its stores");

@@ -12,9 +12,10 @@ import org.apache.kafka.streams.state.internals.MeteredKeyValueStore;
 import org.apache.kafka.streams.state.internals.MeteredSessionStore;
 import org.apache.kafka.streams.state.internals.MeteredWindowStore;
 import org.apache.kafka.streams.state.internals.ThreadCache;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Empties Kafka's record caches of the stores on tables after a commit. A flushed entry keeps its input record and takes several times its
+ * Tunes Kafka's record caches of the stores on tables, and empties them after a commit. A flushed entry keeps its input record and takes several times its
  * counted size, and the table caches the same row. The task's thread only.
  */
 final class RecordCaches {
@@ -38,18 +39,36 @@ final class RecordCaches {
         }
     }
 
+    /** Replaces the trees of the caches, which are empty when their stores have just opened. */
+    void onOpen() {
+        for (StateStore store : stores) {
+            Object cache = cacheOf(store);
+            if (cache != null && entries(cache).isEmpty()) {
+                KafkaInternals.setField(cache, "cache", LazySortedMap.create());
+            }
+        }
+    }
+
     void trim() {
         for (StateStore store : stores) {
-            Object cache = byNamespace.get(ThreadCache.nameSpaceFromTaskIdAndStore(task.toString(), store.name()));
+            Object cache = cacheOf(store);
             // A processor downstream may have written during the flush, and an iterator reads entries as it goes.
             if (cache != null
                     && store instanceof CachedStateStore<?, ?> cached
-                    && ((Map<?, ?>) KafkaInternals.field(cache, "cache")).size() > ENTRIES_KEPT_MAX
+                    && entries(cache).size() > ENTRIES_KEPT_MAX
                     && isEmpty(cache, "dirtyKeys")
                     && isEmpty(store, "openIterators")) {
                 cached.clearCache();
             }
         }
+    }
+
+    private @Nullable Object cacheOf(StateStore store) {
+        return byNamespace.get(ThreadCache.nameSpaceFromTaskIdAndStore(task.toString(), store.name()));
+    }
+
+    private static Map<?, ?> entries(Object cache) {
+        return (Map<?, ?>) KafkaInternals.field(cache, "cache");
     }
 
     private static boolean isEmpty(Object owner, String field) {

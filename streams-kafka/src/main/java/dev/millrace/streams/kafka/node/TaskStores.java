@@ -22,6 +22,7 @@ import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.CommitCallback;
 import org.apache.kafka.streams.processor.StateRestoreCallback;
 import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.internals.ProcessorNode;
 import org.apache.kafka.streams.processor.internals.ProcessorTopology;
@@ -85,6 +86,11 @@ final class TaskStores implements StateManager {
                         task);
             }
         }
+    }
+
+    void open(StateStoreContext context) {
+        own.values().forEach(store -> store.init(context, store));
+        caches.onOpen();
     }
 
     Map<String, StateStore> all() {
