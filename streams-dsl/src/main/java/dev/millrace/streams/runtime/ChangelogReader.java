@@ -152,12 +152,13 @@ final class ChangelogReader implements AutoCloseable {
             Collections.max(tables, Comparator.comparingLong(table -> table.rows.restoredBytes()))
                     .checkpointRestored(System.currentTimeMillis());
         }
-        long excess = tables.stream().mapToLong(table -> table.rows.heapBytes()).sum() - bytesMax;
+        long excess =
+                tables.stream().mapToLong(table -> table.rows.memoryBytes()).sum() - bytesMax;
         for (LocalTable table : tables) {
             if (excess > 0 || !table.rows.isWriting()) {
-                excess -= table.rows.heapBytes();
+                excess -= table.rows.memoryBytes();
                 table.rows.awaitDetached();
-                excess += table.rows.heapBytes();
+                excess += table.rows.memoryBytes();
             }
         }
     }

@@ -97,15 +97,15 @@ final class GlobalTables implements GlobalState {
     @Override
     public void onApplied(Map<TopicPartition, Long> offsets) {
         long nowMs = System.currentTimeMillis();
-        long heapBytes = 0;
+        long memoryBytes = 0;
         for (LocalGlobalTable table : tables) {
             table.advance(offsets, nowMs, engine.stateSettings.checkpointIntervalMs());
-            heapBytes += table.store.rows().heapBytes();
+            memoryBytes += table.store.rows().memoryBytes();
         }
-        if (heapBytes > engine.state.budget().rowBytesPerThread()) {
+        if (memoryBytes > engine.state.budget().rowBytesPerThread()) {
             Collections.max(
                             tables,
-                            Comparator.comparingLong(table -> table.store.rows().heapBytes()))
+                            Comparator.comparingLong(table -> table.store.rows().memoryBytes()))
                     .checkpoint(nowMs, true);
         }
     }

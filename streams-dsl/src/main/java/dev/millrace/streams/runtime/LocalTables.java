@@ -92,7 +92,7 @@ final class LocalTables {
     }
 
     boolean memoryIsUsedUp() {
-        return heapBytes() > directory.budget().rowBytesPerThread();
+        return memoryBytes() > directory.budget().rowBytesPerThread();
     }
 
     /**
@@ -153,8 +153,8 @@ final class LocalTables {
     /** Empties the largest tables until a quarter of the memory is free. */
     private void evict() {
         var sizes = new HashMap<LocalTable, Long>();
-        tables.forEach(table -> sizes.put(table, table.rows.heapBytes()));
-        long excess = heapBytes() - directory.budget().rowBytesPerThread() / 4 * 3;
+        tables.forEach(table -> sizes.put(table, table.rows.memoryBytes()));
+        long excess = memoryBytes() - directory.budget().rowBytesPerThread() / 4 * 3;
         while (excess > 0 && !sizes.isEmpty()) {
             LocalTable largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue())
                     .getKey();
@@ -171,10 +171,10 @@ final class LocalTables {
         }
     }
 
-    private long heapBytes() {
+    private long memoryBytes() {
         long bytes = 0;
         for (LocalTable table : tables) {
-            bytes += table.rows.heapBytes();
+            bytes += table.rows.memoryBytes();
         }
         return bytes;
     }

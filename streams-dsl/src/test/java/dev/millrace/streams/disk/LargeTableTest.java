@@ -41,7 +41,7 @@ class LargeTableTest {
             table.restore(key(1), bytes("second"));
             table.restore(key(2), null);
             assertThat(table.isWriting()).isTrue();
-            assertThat(table.heapBytes()).isGreaterThan(table.restoredBytes() + MANY);
+            assertThat(table.memoryBytes()).isGreaterThan(table.restoredBytes() + MANY);
 
             Runnable second = table.detachCheckpoint(Uuid.ZERO_UUID, 2, 0);
             table.restore(key(3), bytes("unsaved"));
@@ -50,7 +50,7 @@ class LargeTableTest {
                     .containsExactly(bytes("first"), bytes("second"), null, bytes("unsaved"));
             second.run();
             first.run();
-            assertThat(table.heapBytes()).isLessThan(MANY);
+            assertThat(table.memoryBytes()).isLessThan(MANY);
             assertThat(storage.checkpoint().offset()).isEqualTo(2);
             assertThat(storage.get(key(3))).isEqualTo(bytes("first"));
         }
@@ -161,12 +161,12 @@ class LargeTableTest {
             assertThat(table.get(key(1))).isEqualTo(bytes("v"));
             table.put(key(1), bytes("once"));
             table.checkpoint(Uuid.ZERO_UUID, 2, 0, false);
-            assertThat(table.heapBytes()).isZero();
+            assertThat(table.memoryBytes()).isZero();
 
             assertThat(table.get(key(1))).isEqualTo(bytes("once"));
             table.put(key(1), bytes("twice"));
             table.checkpoint(Uuid.ZERO_UUID, 3, 0, false);
-            assertThat(table.heapBytes()).isPositive();
+            assertThat(table.memoryBytes()).isPositive();
         }
     }
 

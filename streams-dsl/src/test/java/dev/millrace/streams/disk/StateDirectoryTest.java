@@ -143,7 +143,7 @@ class StateDirectoryTest {
 
                 assertThat(read(snapshot))
                         .hasToString(model.tailMap(from).entrySet().toString());
-                assertThat(table.heapBytes()).isBetween(0L, 15_000L);
+                assertThat(table.memoryBytes()).isBetween(0L, 15_000L);
             }
         }
     }

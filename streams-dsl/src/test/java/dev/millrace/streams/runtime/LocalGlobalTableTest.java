@@ -44,7 +44,7 @@ class LocalGlobalTableTest {
     @Test
     void the_first_look_up_after_a_long_load_caches_only_its_own_row() {
         assertThat(table.store.rows().get(key(7))).isNotNull();
-        assertThat(table.store.rows().heapBytes()).isLessThan(1_000);
+        assertThat(table.store.rows().memoryBytes()).isLessThan(1_000);
     }
 
     @Test

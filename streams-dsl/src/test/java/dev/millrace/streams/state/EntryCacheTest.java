@@ -118,7 +118,7 @@ class EntryCacheTest {
         store.expire(WINDOWS, 5000);
         table.checkpoint(Uuid.ZERO_UUID, changelog.size(), 0, false);
         assertThat(storage.estimatedRows()).isZero();
-        assertThat(table.heapBytes()).isZero();
+        assertThat(table.memoryBytes()).isZero();
     }
 
     private static Object swap(TaskStore store, String key, long startMs, Long value) {

@@ -195,11 +195,11 @@ public final class ByteTable {
         return Math.max(0, rows);
     }
 
-    /** Returns an estimate of the heap that changes and cached rows take, including the owner's. The task's thread only. */
-    public synchronized long heapBytes() {
+    /** Returns an estimate of the memory that changes and cached rows take, including the owner's. The task's thread only. */
+    public synchronized long memoryBytes() {
         return slotBytes
-                + restored.heapBytes()
-                + (detached == null ? 0 : detached.heapBytes())
+                + restored.memoryBytes()
+                + (detached == null ? 0 : detached.memoryBytes())
                 + residentBytes
                 + (sorted == null ? 0 : (long) changed.size() * SORTED_NODE_BYTES)
                 + owner.cachedBytes();
@@ -238,7 +238,7 @@ public final class ByteTable {
 
     /** Returns the memory of the restored rows that no checkpoint has taken. */
     public synchronized long restoredBytes() {
-        return restored.heapBytes();
+        return restored.memoryBytes();
     }
 
     /** Returns whether a detached checkpoint has yet to end. */

@@ -8,11 +8,11 @@ import org.apache.kafka.common.errors.InterruptException;
 final class DetachedWrite implements Runnable {
 
     private final FutureTask<?> write;
-    private final long heapBytes;
+    private final long memoryBytes;
 
     DetachedWrite(TableStorage storage, PackedRows rows, byte[] floor, Checkpoint checkpoint) {
         this.write = new FutureTask<>(() -> rows.moveTo(storage, floor, checkpoint), true);
-        this.heapBytes = rows.heapBytes();
+        this.memoryBytes = rows.memoryBytes();
     }
 
     @Override
@@ -25,8 +25,8 @@ final class DetachedWrite implements Runnable {
     }
 
     /** Returns the memory that the rows take until they are written. */
-    long heapBytes() {
-        return hasEnded() ? 0 : heapBytes;
+    long memoryBytes() {
+        return hasEnded() ? 0 : memoryBytes;
     }
 
     /** Waits for the end of the write, and throws its exception. */

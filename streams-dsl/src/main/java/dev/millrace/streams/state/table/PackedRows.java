@@ -81,7 +81,7 @@ final class PackedRows {
     }
 
     /** Returns the memory that the rows take while they are sorted. */
-    long heapBytes() {
+    long memoryBytes() {
         return pageBytes + (long) Long.BYTES * count;
     }
 

@@ -107,7 +107,7 @@ class StoreBench {
                 host.at(step);
                 sum += operation.apply(host.store, random.nextInt(keys), step);
                 if (ours && step % 5000 == 0) {
-                    boolean full = host.table.heapBytes() > budget.rowBytesPerThread();
+                    boolean full = host.table.memoryBytes() > budget.rowBytesPerThread();
                     if (full
                             || step == OPERATIONS
                             || System.nanoTime() - checkpointNs > defaults.checkpointIntervalMs() * 1_000_000) {
