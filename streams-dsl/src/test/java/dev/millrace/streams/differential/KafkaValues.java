@@ -35,6 +35,9 @@ final class KafkaValues {
             var named = options.storeName() == null
                     ? org.apache.kafka.streams.kstream.Materialized.with(null, null)
                     : org.apache.kafka.streams.kstream.Materialized.as(options.storeName());
+            if (!options.cached()) {
+                named.withCachingDisabled();
+            }
             return WindowOperations.withRetention(
                     named.withKeySerde(erased(options.keySerde())).withValueSerde(erased(options.valueSerde())),
                     options);
