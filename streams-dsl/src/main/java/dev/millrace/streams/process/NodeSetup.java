@@ -198,7 +198,8 @@ final class NodeSetup implements OperatorSetup {
         String changelog = topics.changelog(store);
         EventClock clock = numbers.openClock(changelog, graceMs, topics.plan().time());
         return context.watermarks.waits(node)
-                ? clock.waiting(numbers.open(changelog, 'h', clock.timeMs()), context::sourceTimeMs)
+                ? clock.waiting(
+                        numbers.openCombinable(changelog, 'h', clock.timeMs(), Math::max), context::sourceTimeMs)
                 : clock;
     }
 

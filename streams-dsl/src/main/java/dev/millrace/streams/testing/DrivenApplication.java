@@ -10,6 +10,7 @@ import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.plan.FirstRelease;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PartitionCounts;

@@ -60,7 +60,8 @@ public final class TaskWatermarks {
                 inputs.put(
                         topic,
                         new Input(
-                                !plan.sendersTo(topic).isEmpty(), numbers.open(topic, INPUT_TAG, EventClock.UNKNOWN)));
+                                !plan.sendersTo(topic).isEmpty(),
+                                numbers.openCombinable(topic, INPUT_TAG, EventClock.UNKNOWN, Math::min)));
             }
         }
         this.behind = inputs.isEmpty() ? new CommittedLong(0) : numbers.open(BEHIND_OWNER, BEHIND_TAG, 0);
@@ -73,7 +74,9 @@ public final class TaskWatermarks {
                         topics.plan().time());
                 stages.put(node, stage);
                 if (node.step() instanceof Step.Sink) {
-                    sinks.add(new Sink(stage.results(), numbers.open(node.name(), SINK_TAG, EventClock.UNKNOWN)));
+                    sinks.add(new Sink(
+                            stage.results(),
+                            numbers.openCombinable(node.name(), SINK_TAG, EventClock.UNKNOWN, Math::min)));
                 }
             }
         });

@@ -1,16 +1,10 @@
-package dev.millrace.streams.testing;
+package dev.millrace.streams.plan;
 
 import dev.millrace.streams.kstream.TimeWindows;
-import dev.millrace.streams.plan.Step;
-import dev.millrace.streams.plan.StreamStep;
-import dev.millrace.streams.plan.TableStep;
-import dev.millrace.streams.plan.TopologyPlan;
-import dev.millrace.streams.plan.WindowStep;
-import dev.millrace.streams.plan.Windowing;
 import java.util.Set;
 
-/** Recognizes the topologies that the first version of the library can build. Their tests expect one commit for all waiting records. */
-final class FirstRelease {
+/** Recognizes the topologies that the first version of the library can build. */
+public final class FirstRelease {
 
     private static final Set<Class<?>> STEPS = Set.of(
             Step.Source.class,
@@ -31,7 +25,7 @@ final class FirstRelease {
 
     private FirstRelease() {}
 
-    static boolean canBuild(TopologyPlan plan) {
+    public static boolean canBuild(TopologyPlan plan) {
         return plan.subTopologies().stream()
                 .flatMap(sub -> sub.nodes().stream())
                 .allMatch(node -> has(node.step()));
