@@ -69,10 +69,10 @@ final class Comparison {
         var topology = new RandomTopology(Sources.of(ours), root, depth, mode, seed);
         var twin = new RandomTopology(Sources.of(theirs), root, depth, mode, seed);
         List<Item> input = input(twin.topics, twin.random);
-        List<Item> expected = runKafka(theirs.build(), settings, input);
+        List<Item> expected = runKafka(theirs.build(), settings, input, twin.outputs);
         for (boolean crashes : List.of(false, true)) {
             check.verify(
-                    runOurs(ours.build(), settings, mode, input, crashes, topology.random),
+                    runOurs(ours.build(), settings, mode, input, crashes, topology),
                     expected,
                     "seed %d, depth %d, %s, crashes %s: %s over %s"
                             .formatted(seed, depth, mode, crashes, topology, input));
@@ -103,7 +103,8 @@ final class Comparison {
             Mode mode,
             List<Item> input,
             boolean crashes,
-            Random random) {
+            RandomTopology built) {
+        Random random = built.random;
         try (var driver = new TopologyDriver(topology, settings, 1)) {
             if (!mode.autoCommit()) {
                 driver.commitWhenTold();
@@ -119,17 +120,22 @@ final class Comparison {
                     driver.rebalance();
                 }
             }
-            return driver
-                    .createOutputTopic(RandomTopology.OUTPUT, TEXT.deserializer(), NUMBER.deserializer())
-                    .readRecordsToList()
-                    .stream()
-                    .map(record -> new Item(RandomTopology.OUTPUT, record.key(), record.value(), record.timestampMs()))
+            return built.outputs.stream()
+                    .flatMap(
+                            topic -> driver
+                                    .createOutputTopic(topic, TEXT.deserializer(), NUMBER.deserializer())
+                                    .readRecordsToList()
+                                    .stream()
+                                    .map(record -> new Item(topic, record.key(), record.value(), record.timestampMs())))
                     .toList();
         }
     }
 
     private static List<Item> runKafka(
-            org.apache.kafka.streams.Topology topology, Map<String, Object> common, List<Item> input) {
+            org.apache.kafka.streams.Topology topology,
+            Map<String, Object> common,
+            List<Item> input,
+            List<String> outputs) {
         var settings = new Properties();
         settings.putAll(common);
         settings.put("default.dsl.store", "in_memory");
@@ -142,11 +148,13 @@ final class Comparison {
                 driver.createInputTopic(item.topic(), TEXT.serializer(), NUMBER.serializer())
                         .pipeInput(item.key(), item.value(), item.timestampMs());
             }
-            return driver
-                    .createOutputTopic(RandomTopology.OUTPUT, TEXT.deserializer(), NUMBER.deserializer())
-                    .readRecordsToList()
-                    .stream()
-                    .map(record -> new Item(RandomTopology.OUTPUT, record.key(), record.value(), record.timestamp()))
+            return outputs.stream()
+                    .flatMap(
+                            topic -> driver
+                                    .createOutputTopic(topic, TEXT.deserializer(), NUMBER.deserializer())
+                                    .readRecordsToList()
+                                    .stream()
+                                    .map(record -> new Item(topic, record.key(), record.value(), record.timestamp())))
                     .toList();
         }
     }

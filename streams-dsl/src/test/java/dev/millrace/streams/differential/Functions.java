@@ -27,4 +27,8 @@ final class Functions {
     static Integer combine(Integer one, Integer other) {
         return ((one == null ? 101 : one) * 31 + (other == null ? 103 : other)) % MODULUS;
     }
+
+    static Integer combineWithKey(String key, Integer one, Integer other) {
+        return combine(combine(one, other), Objects.hashCode(key));
+    }
 }

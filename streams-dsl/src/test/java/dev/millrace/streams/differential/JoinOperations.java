@@ -16,8 +16,10 @@ final class JoinOperations {
                 Operation.stream("global join", in -> in.stream()
                         .join(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
                 Operation.stream("global leftJoin", in -> in.stream()
-                        .leftJoin(in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combine)),
-                Operation.stream("stream join", in -> in.stream().join(in.stream(), Functions::combine, windows(in))),
+                        .leftJoin(
+                                in.sources.globalTable(in.topic()), JoinOperations::rowKey, Functions::combineWithKey)),
+                Operation.stream(
+                        "stream join", in -> in.stream().join(in.stream(), Functions::combineWithKey, windows(in))),
                 Operation.stream(
                         "stream leftJoin",
                         in -> oneByOne(
@@ -37,7 +39,7 @@ final class JoinOperations {
                     KStream<String, Integer> stream = in.stream().repartition();
                     return stream.join(stream.groupByKey().reduce(Functions::combine), Functions::combine);
                 }),
-                Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combine)),
+                Operation.stream("table join", in -> in.stream().join(in.table(), Functions::combineWithKey)),
                 Operation.stream("table leftJoin", in -> in.stream()
                         .leftJoin(in.table(), Functions::combine, Joined.as(in.name()))));
     }

@@ -20,6 +20,10 @@ final class RandomTopology {
     final Random random;
     final Sources sources;
     final List<String> topics = new ArrayList<>();
+
+    /** The root's topic, and those of some streams on the way. */
+    final List<String> outputs = new ArrayList<>(List.of(OUTPUT));
+
     private final StringBuilder text = new StringBuilder();
     private final int depth;
     private int depthLeft;
@@ -41,14 +45,23 @@ final class RandomTopology {
     }
 
     KStream<String, Integer> stream() {
-        return depthLeft == 0 ? sources.stream(topic()) : apply(choose(false));
+        if (depthLeft == 0) {
+            return sources.stream(topic());
+        }
+        KStream<String, Integer> stream = apply(choose(false));
+        if (random.nextBoolean()) {
+            String output = OUTPUT + "-" + outputs.size();
+            outputs.add(output);
+            stream.to(output);
+        }
+        return stream;
     }
 
     KTable<String, Integer> table() {
         if (depthLeft > 0) {
             return apply(choose(true));
         }
-        return random.nextBoolean() ? sources.table(topic()) : sources.table(topic(), Materialized.as(name()));
+        return random.nextBoolean() ? sources.table(topic()) : sources.table(topic(), store());
     }
 
     /** Returns whether the operation that is being built is the root of the tree. */
@@ -67,6 +80,19 @@ final class RandomTopology {
     /** Returns a new name for a store or an operator. */
     String name() {
         return "name-" + names++;
+    }
+
+    /** Returns the options of a store: without a name, with one, or with one and without a cache. */
+    Materialized<String, Integer> store() {
+        Materialized<String, Integer> named = Materialized.as(name());
+        Materialized<String, Integer> store =
+                oneOf(Materialized.with(null, null), oneOf(named, named.withCachingDisabled()));
+        text.append(store.storeName()).append(store.cached() ? " " : " uncached ");
+        return store;
+    }
+
+    <T> T oneOf(T one, T other) {
+        return random.nextBoolean() ? one : other;
     }
 
     /** Returns a random length of time, in the steps of the input's timestamps. */

@@ -86,7 +86,7 @@ class RepartitionedForeignKeyTest {
     private static Map<String, Integer> rows(List<Comparison.Item> output, String prefix) {
         var rows = new HashMap<String, Integer>();
         for (Comparison.Item change : output) {
-            if (change.key().startsWith(prefix)) {
+            if (change.topic().equals(RandomTopology.OUTPUT) && change.key().startsWith(prefix)) {
                 rows.compute(change.key().substring(prefix.length()), (key, before) -> change.value());
             }
         }

@@ -17,7 +17,11 @@ final class StreamOperations {
 
     static List<Operation> all() {
         return List.of(
-                Operation.stream("filter", in -> in.stream().filter(Functions::passes)),
+                Operation.stream(
+                        "filter",
+                        in -> in.random.nextBoolean()
+                                ? in.stream().filter(Functions::passes)
+                                : in.stream().filterNot(Functions::passes)),
                 Operation.stream("mapValues", in -> in.stream().mapValues(Functions::changed)),
                 Operation.stream("selectKey", in -> in.stream().selectKey((key, value) -> Functions.keyOf(value))),
                 Operation.stream("flatMap", in -> in.stream()
@@ -27,7 +31,11 @@ final class StreamOperations {
                 Operation.stream("repartition", in -> in.stream().repartition()),
                 Operation.stream("merge", in -> in.stream().merge(in.stream())),
                 Operation.stream("split", StreamOperations::split),
-                Operation.stream("toStream", in -> in.table().toStream()));
+                Operation.stream(
+                        "toStream",
+                        in -> in.random.nextBoolean()
+                                ? in.table().toStream()
+                                : in.table().toStream((key, value) -> Functions.keyOf(value))));
     }
 
     private static KStream<String, Integer> split(RandomTopology in) {

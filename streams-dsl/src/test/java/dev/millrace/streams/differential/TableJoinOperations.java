@@ -3,7 +3,6 @@ package dev.millrace.streams.differential;
 import dev.millrace.streams.kstream.KGroupedTable;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Named;
 import java.util.Arrays;
 import java.util.List;
@@ -26,12 +25,9 @@ final class TableJoinOperations {
                 Operation.table("tables leftJoin", in -> in.table().leftJoin(in.table(), Functions::combine)),
                 Operation.table("tables outerJoin", in -> in.table()
                         .outerJoin(in.table(), Functions::combine, Named.as(in.name()))),
-                Operation.table("tables stored join", in -> in.table()
-                        .join(in.table(), Functions::combine, Materialized.as(in.name()))),
-                Operation.table("tables stored filter", in -> in.table()
-                        .filterNot(Functions::passes, Materialized.as(in.name()))),
-                Operation.table("tables stored mapValues", in -> in.table()
-                        .mapValues(Functions::changed, Materialized.as(in.name()))),
+                Operation.table("tables stored join", TableJoinOperations::storedJoin),
+                Operation.table("tables stored filter", in -> in.table().filterNot(Functions::passes, in.store())),
+                Operation.table("tables stored mapValues", in -> in.table().mapValues(Functions::changed, in.store())),
                 Operation.table("foreign-key join", in -> left(in, false)
                         .join(in.table(), Functions::keyOf, Functions::combine)),
                 Operation.table("foreign-key leftJoin", in -> left(in, true)
@@ -39,7 +35,7 @@ final class TableJoinOperations {
                                 in.table(),
                                 (key, value) -> Functions.keyOf(value + key.length()),
                                 Functions::combine,
-                                Materialized.as(in.name()))),
+                                in.store())),
                 Operation.table("foreign-key join with itself", in -> {
                     KTable<String, Integer> table = left(in, false);
                     return in.random.nextBoolean()
@@ -47,17 +43,14 @@ final class TableJoinOperations {
                             : table.leftJoin(table, Functions::keyOf, Functions::combine);
                 }),
                 Operation.table("foreign-key stored join", in -> left(in, false)
-                        .join(in.table(), Functions::keyOf, Functions::combine, Materialized.as(in.name()))),
+                        .join(in.table(), Functions::keyOf, Functions::combine, in.store())),
                 Operation.table("grouped table aggregate", in -> grouped(in)
                         .aggregate(
                                 () -> null,
                                 (key, value, sum) -> Functions.combine(sum, value),
                                 (key, value, sum) -> value % 5 == 0 ? null : Functions.combine(value, sum))),
                 Operation.table("grouped table reduce", in -> grouped(in)
-                        .reduce(
-                                Functions::combine,
-                                (sum, value) -> Functions.combine(value, sum),
-                                Materialized.as(in.name()))),
+                        .reduce(Functions::combine, (sum, value) -> Functions.combine(value, sum), in.store())),
                 Operation.stream(
                         "grouped table count",
                         in -> grouped(in).count().toStream().mapValues(count -> count.intValue())),
@@ -70,6 +63,14 @@ final class TableJoinOperations {
                     return table.leftJoin(table.filter(Functions::passes), Functions::combine)
                             .toStream();
                 }));
+    }
+
+    private static KTable<String, Integer> storedJoin(RandomTopology in) {
+        return switch (in.random.nextInt(3)) {
+            case 0 -> in.table().join(in.table(), Functions::combine, in.store());
+            case 1 -> in.table().leftJoin(in.table(), Functions::combine, in.store());
+            default -> in.table().outerJoin(in.table(), Functions::combine, in.store());
+        };
     }
 
     private static KGroupedTable<String, Integer> grouped(RandomTopology in) {

@@ -1,6 +1,5 @@
 package dev.millrace.streams.differential;
 
-import dev.millrace.streams.kstream.Materialized;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,19 +14,24 @@ final class TableOperations {
     static List<Operation> all() {
         return List.of(
                 Operation.table("toTable", in -> in.stream().toTable()),
-                // No new row is deleted within its commit. Only a cache of Kafka Streams leaves that deletion out.
                 Operation.table("toTable of bursts", in -> in.stream()
-                        .flatMapValues(value -> Arrays.asList(Functions.changed(value), value))
+                        .flatMapValues(
+                                value -> Arrays.asList(Functions.changed(value), value, Functions.changed(value)))
                         .toTable()),
-                Operation.table("named toTable", in -> in.stream().toTable(Materialized.as(in.name()))),
-                Operation.table("table filter", in -> in.table().filter(Functions::passes)),
-                Operation.table("table mapValues", in -> in.table().mapValues(Functions::changed)),
+                Operation.table("named toTable", in -> in.stream().toTable(in.store())),
+                Operation.table(
+                        "table filter",
+                        in -> in.random.nextBoolean()
+                                ? in.table().filter(Functions::passes)
+                                : in.table().filterNot(Functions::passes)),
+                Operation.table(
+                        "table mapValues",
+                        in -> in.random.nextBoolean()
+                                ? in.table().mapValues(Functions::changed)
+                                : in.table().mapValues((key, value) -> value + key.length())),
                 Operation.table("aggregate", in -> in.stream()
                         .groupByKey()
-                        .aggregate(
-                                () -> null,
-                                (key, value, sum) -> Functions.combine(sum, value),
-                                Materialized.as(in.name()))),
+                        .aggregate(() -> null, (key, value, sum) -> Functions.combine(sum, value), in.store())),
                 Operation.stream(
                         "count",
                         in -> in.stream().groupByKey().count().toStream().mapValues(count -> count.intValue())),

@@ -1,7 +1,6 @@
 package dev.millrace.streams.differential;
 
 import dev.millrace.streams.kstream.EmitStrategy;
-import dev.millrace.streams.kstream.KGroupedStream;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.KeyValue;
@@ -36,7 +35,7 @@ final class WindowOperations {
 
     static List<Operation> all() {
         return List.of(
-                Operation.stream("hopping windows", in -> flatten(hopping(in).reduce(Functions::combine))),
+                Operation.stream("hopping windows", in -> flatten(anyAggregate(in, hopping(in)))),
                 Operation.stream(
                         "final hopping windows",
                         in -> flatten(hopping(in)
@@ -129,16 +128,18 @@ final class WindowOperations {
                 .withLoggingEnabled(Map.of(RETENTION, Long.toString(retentionMs)));
     }
 
-    /** A window that is reduced from a null has a deletion as its result, which only a cache of Kafka Streams leaves out. */
-    private static KGroupedStream<String, Integer> reducible(RandomTopology in) {
-        KStream<String, Integer> stream = in.stream();
-        return (in.mode.cached() ? stream.filter((key, value) -> value != null) : stream).groupByKey();
+    private static TimeWindowedKStream<String, Integer> hopping(RandomTopology in) {
+        TimeWindows tumbling = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4));
+        return in.stream().groupByKey().windowedBy(in.oneOf(tumbling, tumbling.advanceBy(in.duration(2, 4))));
     }
 
-    private static TimeWindowedKStream<String, Integer> hopping(RandomTopology in) {
-        return reducible(in)
-                .windowedBy(TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.duration(0, 4))
-                        .advanceBy(in.duration(2, 4)));
+    private static KTable<Windowed<String>, Integer> anyAggregate(
+            RandomTopology in, TimeWindowedKStream<String, Integer> windows) {
+        return switch (in.random.nextInt(3)) {
+            case 0 -> windows.count().mapValues(count -> count.intValue());
+            case 1 -> windows.reduce(Functions::combine, in.store());
+            default -> windows.aggregate(() -> 1, (key, value, sum) -> Functions.combine(sum, value), in.store());
+        };
     }
 
     private static TimeWindowedKStream<String, Integer> sliding(RandomTopology in) {
@@ -150,9 +151,9 @@ final class WindowOperations {
     private static KStream<String, Integer> joined(RandomTopology in) {
         var windows = TimeWindows.ofSizeAndGrace(in.duration(4, 8), in.mode.cached() ? LONG_GRACE : in.duration(0, 4));
         KTable<Windowed<String>, Integer> left =
-                reducible(in).windowedBy(windows).reduce(Functions::combine);
+                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
         KTable<Windowed<String>, Integer> right =
-                reducible(in).windowedBy(windows).reduce(Functions::combine);
+                in.stream().groupByKey().windowedBy(windows).reduce(Functions::combine);
         return flatten(
                 in.random.nextBoolean()
                         ? left.join(right, Functions::combine)
