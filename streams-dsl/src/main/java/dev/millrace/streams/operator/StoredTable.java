@@ -8,7 +8,6 @@ import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.TaskStore;
 import dev.millrace.streams.state.table.KeyRange;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +35,6 @@ public abstract class StoredTable extends TableOperator {
     /** Sets the value of a row without a window. Null deletes it. */
     protected final void put(Object key, @Nullable Object value, long timestampMs) {
         store.update(store.findOrAdd(key, StateEntry.NO_WINDOW), value, timestampMs);
-    }
-
-    /**
-     * Returns whether a deletion may be left out, as the caches of Kafka Streams do for an absent row. It may not if the store can lack a row that
-     * has gone downstream: without a changelog, or in a replay.
-     */
-    protected final boolean isNeedlessDeletion(Object key, BooleanSupplier mayBeReplay) {
-        return store.dirtyMax() > 0 && store.spec().logged() && !mayBeReplay.getAsBoolean() && entryOf(key) == null;
     }
 
     /** Adds a record to the aggregate of an entry, whose event time is that of its newest record. */

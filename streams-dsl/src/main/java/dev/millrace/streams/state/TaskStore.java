@@ -35,6 +35,9 @@ public final class TaskStore implements RestorableStore {
     private final ArrayDeque<StateEntry> dirty = new ArrayDeque<>();
     private Downstream downstream = (entry, value, before) -> {};
 
+    /** Null if each deletion is sent. */
+    private @Nullable BooleanSupplier mayBeReplay;
+
     /**
      * Creates an empty store.
      *
@@ -96,6 +99,14 @@ public final class TaskStore implements RestorableStore {
     /** Keeps old values, which an operator downstream needs. Call it while the store is empty. */
     public void keepValuesBeforeChange() {
         cache.keepsSent = true;
+    }
+
+    /**
+     * Has the cache send no deletion of a row that it has never sent, as in Kafka Streams. That does not apply if the store can lack a row that has
+     * gone downstream: without a changelog, or in a replay.
+     */
+    public void skipNeedlessDeletions(BooleanSupplier replayCheck) {
+        this.mayBeReplay = dirtyMax > 0 && spec.logged() ? replayCheck : null;
     }
 
     public StoreSpec spec() {
@@ -181,6 +192,9 @@ public final class TaskStore implements RestorableStore {
     public void update(StateEntry entry, @Nullable Object value, long timestampMs) {
         entry.value = value == null || FixedTypes.include(value) ? value : ownBytes(value);
         entry.timestampMs = timestampMs;
+        if (!entry.logged && mayBeReplay != null) {
+            entry.logged = mayBeReplay.getAsBoolean(); // The row may have gone downstream before the crash.
+        }
         if (dirtyMax <= 0) {
             send(entry, value);
         } else if (!entry.dirty) {
@@ -274,6 +288,9 @@ public final class TaskStore implements RestorableStore {
         byte[] before = entry.sent;
         if (entry.value == null) {
             delete(entry);
+            if (mayBeReplay != null && !entry.logged) {
+                return;
+            }
         } else if (cache.keepsSent || changelog != ChangelogWriter.NONE || !entry.unsaved) {
             log(entry, entry.value);
         } else if (entry.value instanceof byte[] bytes) {

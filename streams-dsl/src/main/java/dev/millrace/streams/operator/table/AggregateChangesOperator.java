@@ -5,7 +5,6 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.state.StateEntry;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates the rows of a table by group: subtracts the old value of a change and adds the new one, in one update. */
@@ -14,26 +13,19 @@ final class AggregateChangesOperator extends StoredTable {
     private final ChangeFormat format;
     private final Fold adder;
     private final Fold subtractor;
-    private final BooleanSupplier mayBeReplay;
 
     AggregateChangesOperator(OperatorSetup setup, TableStep.AggregateChanges step) {
         super(setup, step.store());
         this.format = new ChangeFormat(setup, step.topic());
         this.adder = Fold.of(step.adder());
         this.subtractor = Fold.of(step.subtractor());
-        this.mayBeReplay = setup.replayCheck();
+        store.skipNeedlessDeletions(setup.replayCheck());
     }
 
     @Override
     public void process(Object key, Object value, long timestampMs) {
         ChangeFormat.Change change = format.read((byte[]) value);
-        StateEntry entry = change.value() == null ? entryOf(key) : store.findOrAdd(key, StateEntry.NO_WINDOW);
-        if (entry == null) {
-            if (!isNeedlessDeletion(key, mayBeReplay)) {
-                put(key, null, timestampMs);
-            }
-            return;
-        }
+        StateEntry entry = store.findOrAdd(key, StateEntry.NO_WINDOW);
         Object aggregate = store.value(entry);
         long newestMs = aggregate == null ? timestampMs : Math.max(timestampMs, entry.timestampMs());
         if (change.before() != null && aggregate != null) {

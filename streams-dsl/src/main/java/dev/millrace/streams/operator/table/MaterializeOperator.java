@@ -7,21 +7,19 @@ import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.TableStep;
 import dev.millrace.streams.state.StateEntry;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the rows of a table that is computed from other tables. A new store receives the rows that those have already. */
 final class MaterializeOperator extends StoredTable {
 
     private final @Nullable TableOperator informedParent;
-    private final BooleanSupplier mayBeReplay;
     private final Backfill backfill;
 
     MaterializeOperator(OperatorSetup setup, TableStep.Materialize step) {
         super(setup, step.store());
         this.informedParent = step.informsParent() ? setup.parentTable(0) : null;
-        this.mayBeReplay = setup.replayCheck();
         this.backfill = setup.backfill(step.backfill(), this::addIfAbsent);
+        store.skipNeedlessDeletions(setup.replayCheck());
     }
 
     private void addIfAbsent(Object key, Object value, long timestampMs) {
@@ -33,9 +31,7 @@ final class MaterializeOperator extends StoredTable {
 
     @Override
     public void processChange(Object key, @Nullable Object value, @Nullable Object before, long timestampMs) {
-        if (value != null || !isNeedlessDeletion(key, mayBeReplay)) {
-            put(key, value, timestampMs);
-        }
+        put(key, value, timestampMs);
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.StoredTable;
 import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.plan.TableStep;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the latest value of each key, in the order of arrival. A null value deletes the key. */
@@ -16,12 +15,10 @@ public class ToTableOperator extends StoredTable {
     /** Whether changes bypass the cache on their way downstream, as they do in Kafka Streams if the table has no store. */
     private boolean sendsAtOnce;
 
-    private final BooleanSupplier mayBeReplay;
-
     protected ToTableOperator(OperatorSetup setup, TableStep.ToTable step) {
         super(setup, step.store());
         this.materialized = step.named();
-        this.mayBeReplay = setup.replayCheck();
+        store.skipNeedlessDeletions(setup.replayCheck());
     }
 
     @Override
@@ -43,9 +40,7 @@ public class ToTableOperator extends StoredTable {
 
     /** Sets the value of a row, and has the change sent. */
     protected final void change(Object key, @Nullable Object value, long timestampMs) {
-        if (value != null || !materialized || !isNeedlessDeletion(key, mayBeReplay)) {
-            put(key, value, timestampMs);
-        }
+        put(key, value, timestampMs);
         if (sendsAtOnce) {
             forwardChange(key, value, null, timestampMs);
         }

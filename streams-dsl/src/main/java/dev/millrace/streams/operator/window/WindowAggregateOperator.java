@@ -41,6 +41,7 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
         this.stored = store.byWindow();
         this.clock = new WindowClock(setup, step, this);
         this.late = setup.sideOutput(Side.LATE);
+        store.skipNeedlessDeletions(setup.replayCheck());
         if (step.finalOnly()) {
             store.feed((entry, value, before) -> {});
         }
