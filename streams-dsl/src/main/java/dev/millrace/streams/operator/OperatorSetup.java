@@ -76,7 +76,8 @@ public interface OperatorSetup {
 
     /**
      * Returns a check of whether an earlier task may have processed the current record, with only some of its changes and results delivered. That
-     * is so with at-least-once, until the task has caught up with its input. Only a task whose operators ask for the check looks up its lag.
+     * is so with at-least-once, until the task has caught up with its input, and always behind a topic that records may bypass. Only a task whose
+     * operators ask for the check looks up its lag.
      */
     BooleanSupplier replayCheck();
 }

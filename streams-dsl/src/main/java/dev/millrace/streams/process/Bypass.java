@@ -118,10 +118,6 @@ final class Bypass {
         return false;
     }
 
-    boolean hasMore(InputLag lag) {
-        return writers.stream().anyMatch(writer -> !writer.isCaughtUp(lag));
-    }
-
     /** Returns the partition that a producer would choose. The way must be open. */
     TopicPartition partitionOf(byte @Nullable [] key) {
         int hash = key == null ? nextPartition++ : Utils.murmur2(key);

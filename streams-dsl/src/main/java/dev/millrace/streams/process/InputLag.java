@@ -11,7 +11,7 @@ public interface InputLag {
 
     boolean hasMore(TopicPartition partition);
 
-    /** Returns whether more records are to come, also if the task does not wait for them. */
+    /** Returns whether the broker has more records, also if the task does not wait for them. */
     default boolean isBehind(TopicPartition partition) {
         return hasMore(partition);
     }

@@ -77,10 +77,9 @@ public final class LocalExchange {
         return false;
     }
 
-    /** Returns whether records are still to come that bypass the partition: its writers have input left. */
-    public boolean hasMore(TopicPartition partition, InputLag lag) {
-        Bypass bypass = byTopic.get(partition.topic());
-        return bypass != null && bypass.hasMore(lag);
+    /** Returns whether records may bypass a topic, in this run or in an earlier one. */
+    boolean hasRoute(String topic) {
+        return byTopic.containsKey(topic);
     }
 
     /** Ends the step that the readers have made within the steps of their writers. */

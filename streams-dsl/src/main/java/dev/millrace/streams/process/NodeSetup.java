@@ -232,7 +232,13 @@ final class NodeSetup implements OperatorSetup {
 
     @Override
     public BooleanSupplier replayCheck() {
-        context.mayBeReplay = context.collector.isAtLeastOnce();
+        boolean atLeastOnce = context.collector.isAtLeastOnce();
+        if (topics.plan().subTopology(context.taskId.subTopology()).sourceTopics().stream()
+                .map(topics::physical)
+                .anyMatch(context.exchange::hasRoute)) {
+            return () -> atLeastOnce; // The writers replay what has bypassed the topic, at any time and on any thread.
+        }
+        context.mayBeReplay = atLeastOnce;
         return () -> context.mayBeReplay;
     }
 

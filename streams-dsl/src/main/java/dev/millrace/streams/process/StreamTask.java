@@ -116,7 +116,7 @@ public final class StreamTask {
     }
 
     /** Returns whether neither the task nor the broker has a record left for it. */
-    boolean isCaughtUp(InputLag lag) {
+    private boolean isCaughtUp(InputLag lag) {
         return byPartition.values().stream().allMatch(queue -> queue.size() == 0 && !lag.isBehind(queue.partition));
     }
 

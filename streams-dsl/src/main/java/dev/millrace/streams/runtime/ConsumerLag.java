@@ -2,7 +2,6 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.process.InputLag;
-import dev.millrace.streams.process.LocalExchange;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -12,16 +11,14 @@ import org.apache.kafka.common.TopicPartition;
 final class ConsumerLag implements InputLag {
 
     private final Consumer<?, ?> consumer;
-    private final LocalExchange exchange;
     private final boolean waits;
     private final long idleMsMax;
     private final int bufferedMax;
     private final Map<TopicPartition, Boolean> answers = new HashMap<>();
     private boolean tablesLoading;
 
-    ConsumerLag(Consumer<?, ?> consumer, LocalExchange exchange, Settings settings) {
+    ConsumerLag(Consumer<?, ?> consumer, Settings settings) {
         this.consumer = consumer;
-        this.exchange = exchange;
         this.waits = settings.waitsForSlowInput();
         this.idleMsMax = settings.taskIdleMsMax();
         this.bufferedMax = settings.bufferedRecordsPerPartition();
@@ -35,15 +32,11 @@ final class ConsumerLag implements InputLag {
 
     @Override
     public boolean hasMore(TopicPartition partition) {
-        return waits && hasLag(partition);
+        return waits && isBehind(partition);
     }
 
     @Override
     public boolean isBehind(TopicPartition partition) {
-        return hasLag(partition) || exchange.hasMore(partition, this);
-    }
-
-    private boolean hasLag(TopicPartition partition) {
         return answers.computeIfAbsent(
                 partition, empty -> consumer.currentLag(empty).orElse(1) > 0);
     }

@@ -122,8 +122,7 @@ public final class StreamThread implements Runnable {
         this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
-        this.scheduler =
-                new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, tasks.exchange, engine.settings));
+        this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
     }
 
     public static String name(Settings settings, int number) {

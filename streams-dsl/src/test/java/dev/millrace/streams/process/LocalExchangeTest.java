@@ -264,18 +264,6 @@ class LocalExchangeTest {
     }
 
     @Test
-    void a_bypassed_partition_has_more_records_while_its_writers_have_input_left() {
-        countWords();
-        openAll();
-        var bypassed = new TopicPartition(routes().get(0), 1);
-        assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isFalse();
-        assertThat(exchange.hasMore(bypassed, partition -> partition.topic().equals("in")))
-                .isTrue();
-        add("in", "k", "a");
-        assertThat(exchange.hasMore(bypassed, InputLag.NONE)).isTrue();
-    }
-
-    @Test
     void both_sides_of_a_join_with_a_table_of_classes_have_a_route() {
         joinOrders();
         assertThat(routes()).hasSize(2).first().isEqualTo("app-customers-table-repartition");

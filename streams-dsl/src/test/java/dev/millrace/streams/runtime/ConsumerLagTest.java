@@ -3,7 +3,6 @@ package dev.millrace.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.streams.config.Settings;
-import dev.millrace.streams.process.LocalExchange;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -22,7 +21,6 @@ class ConsumerLagTest {
             consumer.updateEndOffsets(Map.of(IN, 5L));
             var lag = new ConsumerLag(
                     consumer,
-                    LocalExchange.NONE,
                     Settings.parse(
                             Map.of("application.id", "test", "bootstrap.servers", "none:0", "max.task.idle.ms", -1)));
 
