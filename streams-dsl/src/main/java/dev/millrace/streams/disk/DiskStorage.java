@@ -35,23 +35,23 @@ public final class DiskStorage implements TableStorage {
     private final MemoryBudget budget;
     private final TaskId task;
 
+    /** Whether no topic has the rows, so that only damage is a reason to delete them. */
+    private final boolean isOnlyCopy;
+
     private TableStorage rows = new MemoryStorage();
     private @Nullable Checkpoint checkpoint;
     private long snapshotBytes;
     private volatile @Nullable String closedBecause;
 
-    DiskStorage(Path folder, MemoryBudget budget, TaskId task) {
+    DiskStorage(Path folder, MemoryBudget budget, TaskId task, boolean isOnlyCopy) {
         this.folder = folder;
         this.budget = budget;
         this.task = task;
+        this.isOnlyCopy = isOnlyCopy;
     }
 
-    /**
-     * Reads the folder, after closing its previous user.
-     *
-     * @param isOnlyCopy whether no topic has the rows, so that only damage is a reason to delete them
-     */
-    synchronized void load(@Nullable DiskStorage previous, boolean isOnlyCopy) {
+    /** Reads the folder, after closing its previous user. */
+    synchronized void load(@Nullable DiskStorage previous) {
         if (previous != null) {
             previous.closeBecause("another thread has taken it over");
         }
@@ -101,7 +101,7 @@ public final class DiskStorage implements TableStorage {
         try {
             return rows.get(key);
         } catch (StorageFailure e) {
-            throw damaged(e);
+            throw onReadFailure(e);
         }
     }
 
@@ -128,7 +128,7 @@ public final class DiskStorage implements TableStorage {
         try {
             return rows.estimatedRows();
         } catch (StorageFailure e) {
-            throw damaged(e);
+            throw onReadFailure(e);
         }
     }
 
@@ -232,6 +232,18 @@ public final class DiskStorage implements TableStorage {
         }
     }
 
+    /** Closes the table, and returns the exception to throw. A table with a changelog is rebuilt, whatever the cause. */
+    synchronized StreamsException onReadFailure(StorageFailure cause) {
+        if (cause.corruption || !isOnlyCopy) {
+            return damaged(cause);
+        }
+        closeBecause("a read has failed");
+        return new StreamsException(
+                "The local state in " + folder + " can't be read (" + cause.getMessage()
+                        + "): check its disk, or delete the folder to start with an empty store.",
+                cause);
+    }
+
     private DeliveryException damaged(StorageFailure cause) {
         String reason = "it is damaged and is rebuilt (" + cause.getMessage() + ")";
         try {
@@ -275,7 +287,7 @@ public final class DiskStorage implements TableStorage {
                 try {
                     return cursor.next();
                 } catch (StorageFailure e) {
-                    throw damaged(e);
+                    throw onReadFailure(e);
                 }
             }
         }

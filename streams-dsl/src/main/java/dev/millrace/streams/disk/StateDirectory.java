@@ -59,10 +59,10 @@ public final class StateDirectory {
 
     private DiskStorage open(String name, TaskId task, boolean isOnlyCopy) {
         Path folder = root.resolve("tables").resolve(name + "-" + task.partition());
-        var storage = new DiskStorage(folder, budget, task);
+        var storage = new DiskStorage(folder, budget, task, isOnlyCopy);
         // A later user waits at this lock until all earlier ones are closed.
         synchronized (storage) {
-            storage.load(register(folder, storage), isOnlyCopy);
+            storage.load(register(folder, storage));
         }
         return storage;
     }

@@ -233,6 +233,19 @@ class StateDirectoryTest {
         }
     }
 
+    @Test
+    void a_table_without_a_changelog_stays_after_a_failed_read() {
+        StateDirectory directory = directory(TIGHT);
+        DiskStorage storage = fill(directory.openUnlogged("counts", TASK));
+
+        assertThat(storage.onReadFailure(new StorageFailure(new IOException("Input/output error"), false)))
+                .hasMessageContaining("can't be read");
+
+        try (DiskStorage again = directory.openUnlogged("counts", TASK)) {
+            assertThat(again.get(bytes("1000"))).isEqualTo(bytes("v"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({ROOMY + ",snapshot", TIGHT + ",.sst"})
     void a_damaged_table_without_a_changelog_opens_empty(long heapBytes, String file) throws IOException {
