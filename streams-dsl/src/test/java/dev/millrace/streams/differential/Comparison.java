@@ -138,7 +138,6 @@ final class Comparison {
             List<String> outputs) {
         var settings = new Properties();
         settings.putAll(common);
-        settings.put("default.dsl.store", "in_memory");
         settings.put("metric.reporters", "");
         // By default, Kafka Streams looks for closed windows only once per second of the wall clock.
         settings.put("__emit.interval.ms.kstreams.windowed.aggregation__", 0L);
