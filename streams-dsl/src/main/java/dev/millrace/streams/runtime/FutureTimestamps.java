@@ -13,7 +13,8 @@ import org.apache.kafka.common.config.TopicConfig;
  * Keeps a wrong timestamp from stopping a topology that limits the jumps of its clocks. By default, a broker refuses a record that is over an
  * hour ahead of its clock.
  *
- * @param topicDefaults settings of internal topics, whose records have to keep their event time
+ * @param topicDefaults settings of internal topics, whose records have to keep their event time. Before Kafka 3.6, brokers have neither
+ *     these settings nor the limit
  * @param outputs the topics in which the current time replaces such a timestamp
  */
 record FutureTimestamps(Map<String, String> topicDefaults, Set<String> outputs) {

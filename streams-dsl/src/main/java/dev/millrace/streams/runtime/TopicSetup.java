@@ -1,7 +1,5 @@
 package dev.millrace.streams.runtime;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
@@ -25,7 +23,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -161,7 +158,7 @@ public final class TopicSetup {
                                 + "application's internal topics to start afresh, or give it another application.id.");
             }
         }
-        create(missing.values());
+        new TopicCreation(admin, engine.futureTimestamps.topicDefaults()).create(missing.values());
         return missing.keySet();
     }
 
@@ -195,18 +192,6 @@ public final class TopicSetup {
         short replication = engine.settings.replicationFactor();
         Optional<Short> factor = replication < 1 ? Optional.empty() : Optional.of(replication);
         return new NewTopic(name, Optional.of(partitions), factor).configs(all);
-    }
-
-    private void create(Collection<NewTopic> topics) throws InterruptedException {
-        Map<String, KafkaFuture<Void>> results = admin.createTopics(topics).values();
-        for (NewTopic topic : topics) {
-            try {
-                await(requireNonNull(results.get(topic.name())));
-                LOG.info("Topic created: topic={} partitions={}", topic.name(), topic.numPartitions());
-            } catch (TopicExistsException madeMeanwhile) {
-                LOG.debug("Topic exists: topic={}", topic.name());
-            }
-        }
     }
 
     private Map<String, Integer> countsOf(Collection<String> topics) throws InterruptedException {
