@@ -220,6 +220,17 @@ public final class StreamsApplication implements AutoCloseable {
     }
 
     /**
+     * Declares that the input is finite, for a program that writes it while the application runs and then calls {@link #endInput}. Windows then
+     * wait for held results without a time limit, and idle input closes none, so a slow run has the results of a fast one.
+     *
+     * @throws IllegalStateException after {@link #start}
+     */
+    public synchronized void expectEndOfInput() {
+        requireNotStarted();
+        supervisor.expectsEndOfInput = true;
+    }
+
+    /**
      * Declares that the input has ended. Once it is processed, the operators send the results that they hold back, upstream first. Each instance
      * has to call this for its own tasks. The call may be repeated, and has to be after a crash.
      *

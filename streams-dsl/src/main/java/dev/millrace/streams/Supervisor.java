@@ -50,6 +50,7 @@ final class Supervisor implements StreamThread.Listener {
 
     StateListener stateListener = (newState, oldState) -> {};
     UncaughtExceptionHandler exceptionHandler = UncaughtExceptionHandler.DEFAULT;
+    boolean expectsEndOfInput;
     volatile ApplicationState state = ApplicationState.CREATED;
     volatile @Nullable Throwable failure;
     volatile @Nullable Engine engine;
@@ -199,8 +200,8 @@ final class Supervisor implements StreamThread.Listener {
                 });
             }
             frontEnd.onGlobalState(null);
-            try (var watcher =
-                    InputWatcher.open(made, () -> threads.values().forEach(StreamThread::requestCommit), this::fail)) {
+            try (var watcher = InputWatcher.open(
+                    made, expectsEndOfInput, () -> threads.values().forEach(StreamThread::requestCommit), this::fail)) {
                 inputWatcher.complete(watcher);
                 supervise(made);
             }

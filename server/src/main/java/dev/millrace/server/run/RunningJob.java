@@ -100,6 +100,11 @@ final class RunningJob {
         return lines;
     }
 
+    /** Keeps the wall clock from closing windows. Call it before the start. */
+    void expectEndOfInput() {
+        job.application().expectEndOfInput();
+    }
+
     /** Has the job send the results that it holds back. The future completes when the job is drained. */
     Future<?> endInput() {
         inputEnded = true;

@@ -50,8 +50,11 @@ final class Stages {
         jobs.forEach((name, job) -> {
             topics.put(name, job.topics());
             // If the pipeline is not finite, its input goes on in the next run.
-            if (job.holdsResults() && part.whole().finite()) {
-                holding.add(name);
+            if (part.whole().finite()) {
+                job.expectEndOfInput();
+                if (job.holdsResults()) {
+                    holding.add(name);
+                }
             }
         });
         pending.addAll(Stage.plan(sources, topics, holding));

@@ -100,6 +100,23 @@ class WindowClosingTest {
     }
 
     @Test
+    void a_pause_in_an_input_that_is_expected_to_end_closes_no_window() throws Exception {
+        builder.closeWindowsWhenIdle(IDLE);
+        cluster.produce(in, events);
+        try (Instances instances = twoLevels("at_least_once")) {
+            StreamsApplication application = instances.create("a");
+            application.expectEndOfInput();
+            application.start();
+            Awaitility.await().until(() -> application.metrics().processed() >= 2L * events.size());
+            Awaitility.await().during(IDLE.multipliedBy(6)).until(() -> totals().isEmpty());
+
+            cluster.produce(in, events);
+            application.endInput().get(30, SECONDS);
+            assertThat(totals()).containsExactly(2L * events.size());
+        }
+    }
+
+    @Test
     void a_quiet_partition_closes_its_windows_while_another_one_is_busy() {
         var closed = new ConcurrentLinkedQueue<String>();
         builder.closeWindowsWhenIdle(IDLE).stream(in, Consumed.with(TEXT, TEXT))

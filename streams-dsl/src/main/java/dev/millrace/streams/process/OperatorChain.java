@@ -220,6 +220,11 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
+    public void setFiniteInput(boolean finite) {
+        watermarks.setFiniteInput(finite);
+    }
+
+    @Override
     public boolean flush(BooleanSupplier timeIsUp) {
         boolean flushed = flushWithoutExpiry(timeIsUp);
         if (flushed && !context.collector.isAtLeastOnce()) {

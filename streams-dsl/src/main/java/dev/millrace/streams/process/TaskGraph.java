@@ -99,6 +99,9 @@ public interface TaskGraph extends AutoCloseable {
      */
     default void onWatermark(String topic, long watermarkMs, long eventTimeMs) {}
 
+    /** Sets whether the input is going to end. If so, the watermarks wait for held results without a time limit. */
+    default void setFiniteInput(boolean finite) {}
+
     /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */
     boolean flush(BooleanSupplier timeIsUp);
 

@@ -93,7 +93,7 @@ final class Committer {
             return;
         }
         if (!flushing && !engine.paused.getAsBoolean()) {
-            tasks.onWatermarks(engine.input.watermarks());
+            tasks.onWatermarks(engine.input);
         }
         flushing = !flush(timeMs);
         if (flushing) {

@@ -10,9 +10,13 @@ import org.apache.kafka.common.TopicPartition;
  * @param caughtUpMs see {@link dev.millrace.streams.process.progress.CatchUp}; empty unless windows close by it
  * @param watermarks see {@link dev.millrace.streams.process.progress.WatermarkTracker}
  * @param tablesLoading whether the tables that go first have yet to catch up with the start of this instance
+ * @param finite whether the end of the input is declared or expected
  */
 record InputStatus(
-        Map<TopicPartition, Long> caughtUpMs, Map<TopicPartition, Watermarks> watermarks, boolean tablesLoading) {
+        Map<TopicPartition, Long> caughtUpMs,
+        Map<TopicPartition, Watermarks> watermarks,
+        boolean tablesLoading,
+        boolean finite) {
 
-    static final InputStatus NONE = new InputStatus(Map.of(), Map.of(), false);
+    static final InputStatus NONE = new InputStatus(Map.of(), Map.of(), false, false);
 }

@@ -39,6 +39,7 @@ public final class InputWatcher implements AutoCloseable {
     private final Engine engine;
     private final InputPlan plan;
     private final boolean hasWatermarks;
+    private final boolean expectsEnd;
     private final Runnable requestCommits;
     private final Thread thread;
 
@@ -58,23 +59,26 @@ public final class InputWatcher implements AutoCloseable {
     /**
      * Starts to watch, if the topology needs it. Call it before the stream threads start.
      *
+     * @param expectsEnd whether the input is known to be finite before {@link #endInput}
      * @param requestCommits has the threads of this instance commit soon, so that their progress shows
      */
-    public static InputWatcher open(Engine engine, Runnable requestCommits, Consumer<Throwable> onFailure) {
-        var watcher = new InputWatcher(engine, requestCommits);
+    public static InputWatcher open(
+            Engine engine, boolean expectsEnd, Runnable requestCommits, Consumer<Throwable> onFailure) {
+        var watcher = new InputWatcher(engine, expectsEnd, requestCommits);
         watcher.thread.setDaemon(true);
         watcher.thread.setUncaughtExceptionHandler((failed, cause) -> onFailure.accept(cause));
         if (watcher.plan.loadsTables() || watcher.watchesAlways()) {
-            engine.input = new InputStatus(Map.of(), Map.of(), watcher.plan.loadsTables());
+            engine.input = new InputStatus(Map.of(), Map.of(), watcher.plan.loadsTables(), expectsEnd);
             watcher.thread.start();
         }
         return watcher;
     }
 
-    private InputWatcher(Engine engine, Runnable requestCommits) {
+    private InputWatcher(Engine engine, boolean expectsEnd, Runnable requestCommits) {
         this.engine = engine;
         this.plan = engine.inputPlan;
         this.hasWatermarks = !engine.watermarkPlan.topics().isEmpty();
+        this.expectsEnd = expectsEnd;
         this.requestCommits = requestCommits;
         this.thread = new Thread(this::run, engine.settings.applicationId() + "-input-watcher");
         this.idle = new CatchUp(plan.flow());
@@ -187,7 +191,8 @@ public final class InputWatcher implements AutoCloseable {
     }
 
     private void publish(Map<TopicPartition, Long> caughtUpMs) {
-        engine.input = new InputStatus(caughtUpMs, watermarks.byPartition(), loading != null);
+        engine.input =
+                new InputStatus(caughtUpMs, watermarks.byPartition(), loading != null, expectsEnd || ending != null);
     }
 
     private synchronized CompletableFuture<Void> takeEndOfInput() {
@@ -200,8 +205,9 @@ public final class InputWatcher implements AutoCloseable {
         return hasWatermarks || closesWhenIdle();
     }
 
+    /** A pause in a finite input closes nothing, or the results would depend on its speed. */
     private boolean closesWhenIdle() {
-        return plan.time().idleMs() != TimePolicy.NEVER;
+        return !expectsEnd && plan.time().idleMs() != TimePolicy.NEVER;
     }
 
     @Override

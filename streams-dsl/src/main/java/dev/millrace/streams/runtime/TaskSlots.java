@@ -5,7 +5,6 @@ import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
-import dev.millrace.streams.process.progress.Watermarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -244,9 +243,10 @@ final class TaskSlots {
     }
 
     /** Passes the watermarks of their partitions to the running tasks. */
-    void onWatermarks(Map<TopicPartition, Watermarks> watermarks) {
+    void onWatermarks(InputStatus input) {
         for (StreamTask task : runningTasks) {
-            task.onWatermarks(watermarks, consumer::position);
+            task.graph().setFiniteInput(input.finite());
+            task.onWatermarks(input.watermarks(), consumer::position);
         }
     }
 

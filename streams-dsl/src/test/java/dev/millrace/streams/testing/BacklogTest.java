@@ -39,6 +39,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -246,6 +247,32 @@ class BacklogTest {
                     .containsAll(always)
                     .isSubsetOf(possibly);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, '1,2', 0", "false, 2, 1"})
+    void only_an_endless_input_gives_up_the_held_result_of_a_quiet_partition(boolean finite, String ids, long late) {
+        var windows = TimeWindows.ofSizeAndGrace(SPAN, Duration.ZERO);
+        var tested = new Case(
+                "two levels",
+                false,
+                builder -> rows(finals(
+                        regrouped(finals(grouped(builder).windowedBy(windows))).windowedBy(windows))));
+        var application = new SkewedApplication(tested.build(), PARTITIONS, true, 0);
+        application.inputIsFinite = finite;
+
+        // The two keys are in different partitions of the repartition topic.
+        application.produce("in", 0, "a", "1", 1_000);
+        application.produce("in", 0, "d", "2", 1_000);
+        application.produce("in", 0, "d", "3", 2_000);
+        application.produce("in", 0, "d", "4", 3_000);
+        application.settleAfter(WatermarkTracker.QUIET_MS);
+        application.settleAfter(Duration.ofMinutes(1).toMillis());
+        application.produce("in", 0, "a", "5", 4_000);
+        application.settleAfter(WatermarkTracker.QUIET_MS);
+
+        assertThat(application.read("out")).containsExactly("all@1000-1020=" + ids);
+        assertThat(application.counters.droppedLate.sum()).isEqualTo(late);
     }
 
     /** Returns events in time order. One partition is empty, one has only records that are filtered out, and one may end early. */

@@ -40,6 +40,7 @@ final class SkewedApplication {
     final TopicLog log = new TopicLog();
     final List<Task> tasks = new ArrayList<>();
     long nowMs;
+    boolean inputIsFinite;
 
     private final TaskBlueprint blueprint;
     private final WatermarkPlan plan;
@@ -175,6 +176,7 @@ final class SkewedApplication {
                 return (long) records.size();
             });
             running.step(nowMs, recordsMax, InputLag.NONE);
+            chain.setFiniteInput(inputIsFinite);
             running.onWatermarks(tracker.byPartition(), positions::get);
         }
 

@@ -43,6 +43,8 @@ public final class TaskWatermarks {
     /** Whether the operators have to wait for the next commit. */
     private boolean stopped;
 
+    private boolean inputIsFinite;
+
     private record Input(boolean isRepartitioned, CommittedLong watermarkMs) {}
 
     private record Sink(LongSupplier watermarkMs, CommittedLong committedMs) {}
@@ -114,10 +116,14 @@ public final class TaskWatermarks {
         }
     }
 
+    public void setFiniteInput(boolean finite) {
+        inputIsFinite = finite;
+    }
+
     /** Passes the watermark through an operator whose parents are flushed. If the time is up before it has sent its results, the next commit continues. */
     public void advance(PlanNode node, long nowMs, BooleanSupplier timeIsUp) {
         WatermarkStage stage = stages.get(node);
-        if (stage != null && !stopped && !stage.advance(nowMs, timeIsUp)) {
+        if (stage != null && !stopped && !stage.advance(nowMs, inputIsFinite, timeIsUp)) {
             stopped = true;
         }
     }

@@ -44,8 +44,12 @@ final class WatermarkStage {
         return waits ? passedMs : Long.MAX_VALUE;
     }
 
-    /** Passes the watermark through the operator. Returns false if the time was up before it had sent the released results. */
-    boolean advance(long nowMs, BooleanSupplier timeIsUp) {
+    /**
+     * Passes the watermark through the operator. Returns false if the time was up before it had sent the released results.
+     *
+     * @param inputIsFinite whether the end of the input will release all results, so that none is given up
+     */
+    boolean advance(long nowMs, boolean inputIsFinite, BooleanSupplier timeIsUp) {
         long watermarkMs = Long.MAX_VALUE;
         for (LongSupplier limit : limits) {
             watermarkMs = Math.min(watermarkMs, limit.getAsLong());
@@ -55,7 +59,8 @@ final class WatermarkStage {
         }
         passedMs = watermarkMs;
         if (isRead) {
-            resultsMs = Math.min(watermarkMs, awaitedMs(nowMs));
+            resultsMs = Math.min(
+                    watermarkMs, inputIsFinite ? operator.earliestHeldMs(EventClock.UNKNOWN) : awaitedMs(nowMs));
         }
         return true;
     }
