@@ -10,6 +10,7 @@ import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.EmitStrategy;
 import dev.millrace.streams.kstream.KTable;
 import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.kstream.Suppressed;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Windows that close because the input is idle or has ended. No record closes one: the input is shorter than the grace period. */
+/** Windows that close because the input is idle or has ended. The events are within one grace period, so none of them closes a window. */
 @Tag("long")
 class WindowClosingTest {
 
@@ -186,6 +187,22 @@ class WindowClosingTest {
                 new Instances(cluster, builder.build(), Map.of("processing.guarantee", guarantee, "format", "json"))) {
             instances.start("a").endInput().get(30, SECONDS);
             assertThat(totals()).containsExactly(2L);
+        }
+    }
+
+    @Test
+    void suppressed_results_do_not_wait_for_the_commit_interval() {
+        cluster.produce(in, List.of(new Event("key", "first", 0), new Event("key", "next", 2 * GRACE.toMillis())));
+        builder.stream(in, Consumed.with(TEXT, TEXT))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), GRACE))
+                .count()
+                .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                .toStream((window, count) -> window.key())
+                .to(out, Produced.with(TEXT, Serdes.Long()));
+        try (var instances = new Instances(cluster, builder.build(), Map.of("commit.interval.ms", 3_600_000))) {
+            instances.start("a");
+            Awaitility.await().untilAsserted(() -> assertThat(totals()).containsExactly(1L));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -111,9 +112,16 @@ public record TopologyPlan(
 
     /** Returns whether a step may have to send the existing rows of a table. */
     public boolean hasBackfills() {
-        return subTopologies.stream()
-                .flatMap(sub -> sub.nodes().stream())
-                .anyMatch(node -> !node.step().backfills().isEmpty());
+        return hasStep(step -> !step.backfills().isEmpty());
+    }
+
+    /** Returns whether a step makes final results of updates, which caches may keep from it until a commit. */
+    public boolean suppressesUntilWindowsClose() {
+        return hasStep(WindowStep.SuppressUntilClosed.class::isInstance);
+    }
+
+    private boolean hasStep(Predicate<Step> isWanted) {
+        return subTopologies.stream().flatMap(sub -> sub.nodes().stream()).anyMatch(node -> isWanted.test(node.step()));
     }
 
     /** Returns the topology as text, in the format of Kafka Streams' {@code Topology#describe}. */

@@ -1,6 +1,7 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.OrderedCommit;
 import dev.millrace.streams.process.StreamTask;
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
 final class Committer {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
 
+    /** The longest interval with at-least-once if final results wait for the flush of a cache. */
+    private static final long FINAL_RESULTS_INTERVAL_MS = 500;
+
     private final Engine engine;
     private final Clock clock;
     private final Consumer<byte[], byte[]> consumer;
@@ -28,6 +32,7 @@ final class Committer {
     private final LocalTables tables;
     private final RepartitionPurge purge;
     private final Runnable onProgress;
+    private final long intervalMs;
     private final long flushMsMax;
 
     private final AtomicBoolean wanted = new AtomicBoolean();
@@ -52,12 +57,20 @@ final class Committer {
                 engine.settings.purgeIntervalMs(),
                 records -> admin.deleteRecords(records).all());
         this.onProgress = onProgress;
+        this.intervalMs = intervalMs(engine);
         this.flushMsMax = engine.clients.maxPollIntervalMs() / 2;
         this.committedAtMs = clock.nowMs();
     }
 
+    private static long intervalMs(Engine engine) {
+        boolean resultsWait = !engine.settings.exactlyOnce()
+                && engine.topics instanceof InternalTopics own
+                && own.plan().suppressesUntilWindowsClose();
+        return Math.min(engine.settings.commitIntervalMs(), resultsWait ? FINAL_RESULTS_INTERVAL_MS : Long.MAX_VALUE);
+    }
+
     long untilDueMs() {
-        return Math.max(0, engine.settings.commitIntervalMs() - (clock.nowMs() - committedAtMs));
+        return Math.max(0, intervalMs - (clock.nowMs() - committedAtMs));
     }
 
     /** Returns whether a commit has begun to flush the stores. No record may be processed until it is done. */
