@@ -78,7 +78,9 @@ final class EndOfInput {
     private Optional<End> look(Progress progress, long nowMs) throws InterruptedException {
         Look before = lastLook;
         lastLook = null;
-        if (listing == null || before != null || nowMs - listedAtMs >= LISTING_AGE_MS_MAX) {
+        // A job whose topics are newer than the list would seem to stand still, and the sinks would flush too early.
+        boolean hasJobs = subscribers.stream().anyMatch(Subscriber::isJob);
+        if (listing == null || before != null || hasJobs || nowMs - listedAtMs >= LISTING_AGE_MS_MAX) {
             listing = list();
             listedAtMs = nowMs;
         }

@@ -2,12 +2,17 @@ package dev.millrace.server.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -109,6 +114,31 @@ class BacklogTest {
                     "sink",
                     Map.of("topics.regex", partition.topic() + ".*", "consumer.override.group.id", partition.topic()));
             return backlog.isEmpty(backlog.of(sink, backlog.list(sink::reads)));
+        }
+    }
+
+    @Test
+    void keeps_a_sink_from_flushing_while_a_job_has_not_read_its_new_topic() throws Exception {
+        String input = partition.topic() + "-input";
+        var job = Subscriber.ofJob(
+                "job", "job", new JobTopics(Set.of(input), List.of(), Set.of(), Set.of(), Set.of(), false));
+        var sink = Subscriber.ofSink(
+                "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
+        var task = new WorkerProgress.SinkTask(new TaskId("sink", 0), RunState.RUNNING, 0, 0, 0, 0, 0, true, null);
+        var progress = new Progress(null, new WorkerProgress(List.of(), List.of(), List.of(task)), List.of());
+        var flushed = new ArrayList<String>();
+        try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
+            var end = new EndOfInput(
+                    List.of(job, sink),
+                    new Backlog(admin, probe),
+                    (name, ends) -> flushed.add(name),
+                    new Stages(null, Map.of(), false, source -> {}, started -> {}));
+            end.reached(progress, true, 0);
+            assertThat(flushed).as("while the job lacks its topic").hasSize(1);
+
+            admin.createTopics(List.of(new NewTopic(input, 1, (short) 1))).all().get();
+            end.reached(progress, true, 1);
+            assertThat(flushed).hasSize(1);
         }
     }
 
