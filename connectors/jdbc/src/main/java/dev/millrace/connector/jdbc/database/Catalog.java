@@ -9,6 +9,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,6 +34,8 @@ public final class Catalog {
             "GLOBAL TEMPORARY",
             "LOCAL TEMPORARY",
             "TEMPORARY TABLE");
+
+    private static final int READ_ATTEMPTS = 3;
 
     /** An existing table. Columns have their names in the database, and its order. */
     public record Table(TableName name, Map<String, TableColumn> columns) {
@@ -65,19 +68,35 @@ public final class Catalog {
             return null;
         }
         String schemaPattern = place.schema() == null ? null : escaped(place.schema(), metadata);
-        String table = match(wanted.table(), tables(metadata, place.catalog(), schemaPattern, types));
-        if (table == null) {
-            return null;
+        for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
+            String table = match(wanted.table(), tables(metadata, place.catalog(), schemaPattern, types));
+            if (table == null) {
+                return null;
+            }
+            Map<String, TableColumn> columns = columns(connection, dialect, place, table);
+            if (columns != null) {
+                return new Table(TableName.in(place.qualifier(), table), columns);
+            }
         }
+        throw new SQLTransientException("table " + wanted + " changes while its definition is read");
+    }
+
+    /** Returns null if the table has changed meanwhile. H2 replaces a table to alter it, and has no type for the columns of the old one. */
+    private static @Nullable Map<String, TableColumn> columns(
+            Connection connection, Dialect dialect, Place place, String table) throws SQLException {
         Map<String, TableColumn> columns = new LinkedHashMap<>();
         try (PreparedStatement query = connection.prepareStatement(dialect.columnsQuery())) {
             query.setString(1, place.qualifier());
             query.setString(2, table);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
+                    String declaration = rows.getString(2);
+                    if (declaration == null) {
+                        return null;
+                    }
                     TableColumn column = new TableColumn(
                             rows.getString(1),
-                            dialect.types().existing(rows.getString(2)),
+                            dialect.types().existing(declaration),
                             rows.getBoolean(3),
                             rows.getBoolean(4),
                             rows.getBoolean(5),
@@ -87,7 +106,7 @@ public final class Catalog {
                 }
             }
         }
-        return new Table(TableName.in(place.qualifier(), table), columns);
+        return columns;
     }
 
     /** Returns the foreign keys of all tables. */
