@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param tables the inputs of tables that its streams look up
  * @param global the inputs of global tables, which its group does not read
- * @param mergedByTime whether several inputs meet in a window, so that the records of one that comes after the others would be late
+ * @param mergedByTime whether several inputs meet in a window, where the records of a slower input would be late
  */
 record JobTopics(
         Set<String> inputs,

@@ -36,8 +36,7 @@ final class RocksOptions implements AutoCloseable {
     private static final long MANIFEST_BYTES_MAX = 1024 * 1024;
 
     // Checkpoints make many small files. With RocksDB's defaults, each few of them cause the rewrite of a large one.
-    // A look-up skips a run by its filter, so more runs cost it little, and the files of a restoration can stay as they
-    // are.
+    // More runs spare the files of a restoration, and cost little: a look-up skips a run by its filter.
     private static final int SORTED_RUNS_MAX = 12;
     private static final int MERGED_SIZE_PERCENT = 50;
 

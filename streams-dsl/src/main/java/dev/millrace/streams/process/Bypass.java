@@ -9,7 +9,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way around one repartition topic, from the tasks that write it to those that read it. One thread only.
+ * Passes the records of one repartition topic from its writers straight to its readers. One thread only.
  *
  * <pre>
  *   CLOSED ── the thread has all tasks ──▶ DRAINING ── the topic is processed to its end ──▶ OPEN
@@ -31,7 +31,7 @@ final class Bypass {
 
     private final LocalRoute route;
 
-    /** The ways of the tables whose rows go before the records of this one. */
+    /** The bypasses of the tables whose rows go before the records of this one. */
     private final List<Bypass> tables;
 
     private State state = State.CLOSED;
@@ -118,7 +118,7 @@ final class Bypass {
         return false;
     }
 
-    /** Returns the partition that a producer would choose. The way must be open. */
+    /** Returns the partition that a producer would choose. The bypass must be open. */
     TopicPartition partitionOf(byte @Nullable [] key) {
         int hash = key == null ? nextPartition++ : Utils.murmur2(key);
         return readers.get(Utils.toPositive(hash) % readers.size()).partition;

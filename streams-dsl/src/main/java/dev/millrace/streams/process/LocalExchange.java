@@ -32,7 +32,7 @@ public final class LocalExchange {
         }
     }
 
-    /** Returns the topics that have a route. */
+    /** Returns the topics that records may bypass, in this run or in an earlier one. */
     public Set<String> topics() {
         return byTopic.keySet();
     }
@@ -75,11 +75,6 @@ public final class LocalExchange {
             }
         }
         return false;
-    }
-
-    /** Returns whether records may bypass a topic, in this run or in an earlier one. */
-    boolean hasRoute(String topic) {
-        return byTopic.containsKey(topic);
     }
 
     /** Ends the step that the readers have made within the steps of their writers. */

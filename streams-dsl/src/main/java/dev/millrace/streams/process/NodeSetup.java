@@ -235,7 +235,7 @@ final class NodeSetup implements OperatorSetup {
         boolean atLeastOnce = context.collector.isAtLeastOnce();
         if (topics.plan().subTopology(context.taskId.subTopology()).sourceTopics().stream()
                 .map(topics::physical)
-                .anyMatch(context.exchange::hasRoute)) {
+                .anyMatch(context.exchange.topics()::contains)) {
             return () -> atLeastOnce; // The writers replay what has bypassed the topic, at any time and on any thread.
         }
         context.mayBeReplay = atLeastOnce;

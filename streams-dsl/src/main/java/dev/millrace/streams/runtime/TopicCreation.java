@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates internal topics. One that another instance has created meanwhile stays as it is.
+ * Creates internal topics, and accepts those that another instance has created meanwhile.
  *
  * @param optionalConfig settings that older brokers neither know nor need; a refused topic is created without them
  */

@@ -81,7 +81,7 @@ class ManyWindowsTest {
         return builder.build();
     }
 
-    /** Sends a record, and after a restart one that only the committed clocks make late. */
+    /** Sends a record before and after a restart. The second is late only if the clocks were committed. */
     private static List<String> countsAroundARestart(Topology topology) {
         var application = new SkewedApplication(topology, 2, true, 0);
         application.produce("in0", 0, "a", "first", 100);

@@ -47,7 +47,7 @@ final class WatermarkStage {
     /**
      * Passes the watermark through the operator. Returns false if the time was up before it had sent the released results.
      *
-     * @param inputIsFinite whether the end of the input will release all results, so that none is given up
+     * @param inputIsFinite whether to wait for held results without a time limit, since the end of the input releases them
      */
     boolean advance(long nowMs, boolean inputIsFinite, BooleanSupplier timeIsUp) {
         long watermarkMs = Long.MAX_VALUE;
