@@ -24,6 +24,7 @@
     <module>schemas</module>
     <module>streams-dsl</module>
     <module>streams-kafka</module>
+    <module>pipeline</module>
     <module>server</module>
     <module>examples/twitter-trending</module>
     <module>distribution</module>
@@ -216,7 +217,17 @@
       </dependency>
       <dependency>
         <groupId>dev.millrace</groupId>
+        <artifactId>millrace-pipeline</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
         <artifactId>millrace-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-server</artifactId>
+      <artifactId>millrace-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-server</artifactId>
+      <artifactId>millrace-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

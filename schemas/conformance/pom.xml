@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-server</artifactId>
+      <artifactId>millrace-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The server loads these three from their plugin folders, which the build has to fill first. -->

@@ -57,8 +57,6 @@ class ArchitectureTest {
             .definedBy("dev.millrace.connect.worker.storage..")
             .layer("answer")
             .definedBy("dev.millrace.connect.worker.answer..")
-            .layer("pipeline")
-            .definedBy("dev.millrace.connect.pipeline..")
             .layer("deploy")
             .definedBy("dev.millrace.connect.deploy..")
             .layer("group")
@@ -80,13 +78,13 @@ class ArchitectureTest {
             .whereLayer("rest")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("worker")
-            .mayOnlyBeAccessedByLayers("rest", "pipeline")
+            .mayOnlyBeAccessedByLayers("rest")
             .whereLayer("storage")
             .mayOnlyBeAccessedByLayers("worker")
             .whereLayer("deploy")
-            .mayOnlyBeAccessedByLayers("rest", "worker", "pipeline")
+            .mayOnlyBeAccessedByLayers("rest", "worker")
             .whereLayer("answer")
-            .mayOnlyBeAccessedByLayers("deploy", "rest", "worker", "storage", "pipeline")
+            .mayOnlyBeAccessedByLayers("deploy", "rest", "worker", "storage")
             .whereLayer("task")
             .mayOnlyBeAccessedByLayers("worker", "storage")
             .whereLayer("group")
@@ -94,9 +92,9 @@ class ArchitectureTest {
             .whereLayer("secret")
             .mayOnlyAccessLayers("statemachine")
             .whereLayer("plan")
-            .mayOnlyBeAccessedByLayers("group", "deploy", "rest", "worker", "storage", "answer", "task", "pipeline")
+            .mayOnlyBeAccessedByLayers("group", "deploy", "rest", "worker", "storage", "answer", "task")
             .whereLayer("plugin")
-            .mayOnlyBeAccessedByLayers("rest", "worker", "pipeline")
+            .mayOnlyBeAccessedByLayers("rest", "worker")
             .whereLayer("json")
             .mayOnlyAccessLayers("statemachine")
             .whereLayer("builtin")
@@ -110,7 +108,11 @@ class ArchitectureTest {
     static final ArchRule the_runtime_knows_brokers_by_the_wire_alone = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.millrace.broker..", "dev.millrace.server..", "dev.millrace.streams..");
+            .resideInAnyPackage(
+                    "dev.millrace.broker..",
+                    "dev.millrace.server..",
+                    "dev.millrace.pipeline..",
+                    "dev.millrace.streams..");
 
     @ArchTest
     static final ArchRule the_runtime_is_not_kafkas = noClasses()

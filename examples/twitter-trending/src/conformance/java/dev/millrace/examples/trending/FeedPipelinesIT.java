@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.millrace.server.cli.Millrace;
+import dev.millrace.cli.command.Millrace;
+import dev.millrace.cli.run.PipelineRun;
+import dev.millrace.cli.run.RunOptions;
+import dev.millrace.cli.run.RunReport;
 import dev.millrace.server.config.ServerConfig;
-import dev.millrace.server.run.PipelineRun;
-import dev.millrace.server.run.RunOptions;
-import dev.millrace.server.run.RunReport;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
-import dev.millrace.connect.pipeline.PipelineException;
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.run.PipelineRun;
+import dev.millrace.cli.run.RunOptions;
+import dev.millrace.cli.run.RunReport;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.server.UserError;
-import dev.millrace.server.access.BrokerAccess;
-import dev.millrace.server.run.PipelineRun;
-import dev.millrace.server.run.RunOptions;
-import dev.millrace.server.run.RunReport;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;

@@ -1,0 +1,2 @@
+/** The classes of jobs. */
+package dev.millrace.pipeline.code;

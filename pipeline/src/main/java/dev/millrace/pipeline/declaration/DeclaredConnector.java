@@ -1,0 +1,64 @@
+package dev.millrace.pipeline.declaration;
+
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.pipeline.PipelineException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A connector as a file declares it.
+ *
+ * @param config the complete config, with {@code name}
+ * @param initialState the state in which the connector is created
+ * @param line the first line of the declaration
+ * @param lines the line of each setting that the file contains
+ */
+public record DeclaredConnector(
+        String name,
+        Map<String, String> config,
+        TargetState initialState,
+        Path file,
+        int line,
+        Map<String, Integer> lines) {
+
+    public DeclaredConnector {
+        // No URL can address these names.
+        if (name.strip().matches("\\.{0,2}")) {
+            throw new PipelineException(file + ":" + lines.getOrDefault("name", line) + ": no connector can be called '"
+                    + name + "': choose another name");
+        }
+    }
+
+    /** Returns the line of a setting, or that of the connector when the file lacks the setting. */
+    public int lineOf(String setting) {
+        return lines.getOrDefault(setting, line);
+    }
+
+    /** Returns the place of a setting as {@code file:line}. */
+    public String where(String setting) {
+        return file + ":" + lineOf(setting);
+    }
+
+    /** Completes the settings of a connector file. A connector without a name gets that of its file. */
+    static DeclaredConnector of(
+            Path file, Map<String, String> settings, Map<String, Integer> lines, TargetState initialState) {
+        String name = settings.getOrDefault(
+                        "name", String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", ""))
+                .strip();
+        Map<String, String> config = new LinkedHashMap<>(settings);
+        config.put("name", name);
+        var connector = new DeclaredConnector(
+                name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines));
+
+        if (!config.containsKey("connector.class")) {
+            Optional<String> near = NearestName.of("connector.class", config.keySet());
+            throw new PipelineException(connector.where(near.orElse("")) + ": connector.class is missing: "
+                    + near.map(key -> "correct the name of " + key).orElse("name the plugin to run"));
+        }
+        return connector;
+    }
+}

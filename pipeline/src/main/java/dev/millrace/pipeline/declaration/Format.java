@@ -1,0 +1,72 @@
+package dev.millrace.pipeline.declaration;
+
+import dev.millrace.connect.worker.DefaultRegistry;
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.pipeline.PipelineException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The format of a pipeline's topics, as the key {@code format} names it. It becomes plain settings of the connectors. */
+public enum Format {
+    /** No {@code format}: the worker's converters. */
+    UNSET(""),
+    AVRO("avro"),
+    /** Plain JSON, with its schema in a header. */
+    JSON("json");
+
+    private static final List<String> CONVERTERS = List.of(WorkerConfig.KEY_CONVERTER, WorkerConfig.VALUE_CONVERTER);
+
+    private static final Set<String> AVRO_NAMES =
+            Set.of(DefaultRegistry.AVRO_CONVERTER, "io.confluent.connect.avro.AvroConverter", "AvroConverter", "Avro");
+
+    private final String text;
+
+    Format(String text) {
+        this.text = text;
+    }
+
+    /**
+     * Reads the key's value.
+     *
+     * @param where the place of the key, for the message
+     */
+    static Format of(@Nullable String value, String where) {
+        for (Format format : values()) {
+            if (format.text.equalsIgnoreCase(value == null ? "" : value.strip())) {
+                return format;
+            }
+        }
+        throw new PipelineException(where + ": format: '" + value + "' is neither avro nor json");
+    }
+
+    /** Returns the value in a file; empty for {@link #UNSET}. */
+    public String text() {
+        return text;
+    }
+
+    /**
+     * Completes a connector's config. Its own settings have the last word.
+     *
+     * @param registryUrl the pipeline's schema registry; null for the worker's
+     */
+    void applyTo(Map<String, String> config, @Nullable String registryUrl) {
+        for (String converter : CONVERTERS) {
+            if (this == AVRO) {
+                config.putIfAbsent(converter, DefaultRegistry.AVRO_CONVERTER);
+            } else if (this == JSON && config.get(converter) == null) {
+                config.put(converter, "org.apache.kafka.connect.json.JsonConverter");
+                config.putIfAbsent(converter + ".schemas.enable", "false");
+                // Only the schema tells a date from a timestamp, and names the unit.
+                config.putIfAbsent(converter + ".schema.header", "true");
+                // Kafka's default is Base64, which no reader can decode without the scale in the schema.
+                config.putIfAbsent(converter + ".decimal.format", "NUMERIC");
+            }
+            String name = config.get(converter);
+            if (registryUrl != null && name != null && AVRO_NAMES.contains(name.strip())) {
+                config.putIfAbsent(converter + "." + WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
+            }
+        }
+    }
+}

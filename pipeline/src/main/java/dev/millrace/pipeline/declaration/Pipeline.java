@@ -1,0 +1,91 @@
+package dev.millrace.pipeline.declaration;
+
+import dev.millrace.connect.deploy.ApplyRequest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pipeline with all variables filled in. Immutable.
+ *
+ * @param name names the data folder and the Connect group
+ * @param directory the file's folder, the base of relative paths
+ * @param variables the values in use, including defaults
+ * @param finite whether the pipeline ends when its input is processed, unless the command line says otherwise
+ * @param format the format of the topics, which the connectors' configs already have
+ * @param classPath jars and folders with the classes of the jobs
+ * @param topics by name, in the order of the file
+ * @param connectors complete configs by name, as {@code PUT /connectors/{name}/config} takes them
+ * @param jobs by name
+ * @param errors the handling of failed records
+ * @param show the queries to print at the end
+ */
+public record Pipeline(
+        String name,
+        Path directory,
+        Map<String, String> variables,
+        boolean finite,
+        Format format,
+        List<Path> classPath,
+        Map<String, Topic> topics,
+        Map<String, Map<String, String>> connectors,
+        Map<String, Job> jobs,
+        Errors errors,
+        List<View> show) {
+
+    /**
+     * A topic to create.
+     *
+     * @param partitions null for the broker's default
+     * @param replicationFactor null for the broker's default
+     * @param config topic settings, such as retention.ms
+     */
+    public record Topic(
+            @Nullable Integer partitions, @Nullable Short replicationFactor, Map<String, String> config) {
+
+        /** Returns topics as a deployment takes them. */
+        public static List<ApplyRequest.Topic> named(Map<String, Topic> topics) {
+            List<ApplyRequest.Topic> named = new ArrayList<>();
+            topics.forEach((name, topic) -> named.add(
+                    new ApplyRequest.Topic(name, topic.partitions(), topic.replicationFactor(), topic.config())));
+            return named;
+        }
+    }
+
+    /**
+     * A streams job.
+     *
+     * @param className a class with a constructor without arguments
+     * @param config settings of the streams library
+     * @param settings the job's own settings
+     */
+    public record Job(String className, Map<String, String> config, Map<String, String> settings) {}
+
+    /**
+     * The handling of failed records.
+     *
+     * @param tolerated whether the exit status is 0 when failed records were set aside
+     * @param deadLetterTopics the topics of failed records, for the counts in the summary
+     */
+    public record Errors(boolean tolerated, List<String> deadLetterTopics) {}
+
+    /**
+     * A query whose rows are printed at the end.
+     *
+     * @param intervalMs how often it is also printed during the run; null for never
+     */
+    public record View(
+            String title,
+            String url,
+            @Nullable String user,
+            @Nullable String password,
+            String query,
+            @Nullable Long intervalMs) {
+
+        public boolean sharesDatabaseWith(Map<String, String> connector) {
+            return url.equals(connector.get("connection.url"));
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.millrace.pipeline.declaration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.millrace.pipeline.PipelineException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.yaml.snakeyaml.Yaml;
+
+/** Reads the key {@code tests} of a pipeline file. */
+public final class TransformCases {
+
+    private static final List<String> PARTS =
+            List.of("topic", "partition", "timestamp", "key", "key.schema", "value", "value.schema", "headers");
+
+    private TransformCases() {}
+
+    /**
+     * Returns the tests.
+     *
+     * @throws PipelineException with the line of the first mistake, or when there is no test
+     */
+    public static List<TransformCase> read(PipelineFile pipeline, List<DeclaredConnector> connectors) {
+        TestNode tests = new TestNode(
+                        pipeline.file(), new Yaml().compose(new StringReader(TextFile.read(pipeline.file()))))
+                .map()
+                .get("tests");
+        if (tests == null || tests.isNull() || tests.list().isEmpty()) {
+            throw new PipelineException(pipeline.file() + " has no tests: add them under the key tests");
+        }
+        return tests.list().stream().map(test -> test(test, connectors)).toList();
+    }
+
+    private static TransformCase test(TestNode test, List<DeclaredConnector> connectors) {
+        test.map(List.of("name", "connector", "input", "expect"));
+        TestNode name = test.required("connector");
+        DeclaredConnector connector = connectors.stream()
+                .filter(declared -> declared.name().equals(name.text()))
+                .findFirst()
+                .orElseThrow(() -> name.error("no connector '" + name.text() + "'"
+                        + Variables.nearest(
+                                name.text(),
+                                connectors.stream().map(DeclaredConnector::name).toList())));
+        return new TransformCase(
+                test.required("name").text(),
+                test.where(),
+                connector,
+                input(test.required("input").map(PARTS), connector.config()),
+                expected(test.required("expect")));
+    }
+
+    private static SourceRecord input(Map<String, TestNode> parts, Map<String, String> config) {
+        Schema keySchema = Optional.ofNullable(parts.get("key.schema"))
+                .map(TestData::schema)
+                .orElse(null);
+        Schema valueSchema = Optional.ofNullable(parts.get("value.schema"))
+                .map(TestData::schema)
+                .orElse(null);
+        ConnectHeaders headers = new ConnectHeaders();
+        Optional.ofNullable(parts.get("headers"))
+                .map(TestNode::map)
+                .orElse(Map.of())
+                .forEach((name, value) -> headers.add(name, TestData.value(null, value), null));
+        String ownTopic = Stream.of("topics", "topic", "kafka.topic")
+                .map(config::get)
+                .filter(Objects::nonNull)
+                .map(topics -> topics.split(",", 2)[0].trim())
+                .findFirst()
+                .orElse("test");
+        return new SourceRecord(
+                Map.of(),
+                Map.of(),
+                Optional.ofNullable(parts.get("topic")).map(TestNode::text).orElse(ownTopic),
+                (Integer) TestData.value(Schema.INT32_SCHEMA, parts.get("partition")),
+                keySchema,
+                TestData.value(keySchema, parts.get("key")),
+                valueSchema,
+                TestData.value(valueSchema, parts.get("value")),
+                (Long) TestData.value(Schema.INT64_SCHEMA, parts.get("timestamp")),
+                headers);
+    }
+
+    private static JsonNode expected(TestNode expect) {
+        if (expect.json().asText().equals("dropped")) {
+            return JsonNodeFactory.instance.objectNode().put("dropped", true);
+        }
+        if (!expect.isMap() || expect.map().isEmpty()) {
+            throw expect.error("expect takes the word dropped, an error, or parts of a record such as value");
+        }
+        expect.map(expect.map().containsKey("error") ? List.of("error") : PARTS);
+        return expect.json();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.millrace.pipeline.declaration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.pipeline.PipelineException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Reads YAML with each value as the text in the file: YAML's own types would turn the password {@code 0123456} into 42798
+ * and the country {@code NO} into false. Aliases are replaced by their targets.
+ */
+final class YamlFile {
+
+    /** Ends the expansion of an alias that contains itself. */
+    private static final int DEPTH_MAX = 50;
+
+    private final Path file;
+    private final Predicate<List<String>> holdsSettings;
+
+    private final Map<List<String>, Integer> lines;
+
+    private YamlFile(Path file, Predicate<List<String>> holdsSettings, Map<List<String>, Integer> lines) {
+        this.lines = lines;
+        this.file = file;
+        this.holdsSettings = holdsSettings;
+    }
+
+    /**
+     * Returns the tree in a file; null if the file is empty.
+     *
+     * @param holdsSettings whether the map at a path of keys holds settings. There an empty value, {@code ~} and {@code
+     *     null} are text; elsewhere they mean null
+     * @throws PipelineException naming the file, the line and the cause
+     */
+    static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings) {
+        return read(file, holdsSettings, new HashMap<>());
+    }
+
+    /** Reads the tree, and adds the line of each path of keys and list indexes to a map. */
+    static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings, Map<List<String>, Integer> lines) {
+        try {
+            var options = new LoaderOptions();
+            options.setNestingDepthLimit(DEPTH_MAX);
+            Node root = new Yaml(options).compose(new StringReader(TextFile.read(file)));
+            return root == null ? null : new YamlFile(file, holdsSettings, lines).value(root, List.of());
+        } catch (MarkedYAMLException e) {
+            String context = e.getContext() == null ? "" : e.getContext() + ": ";
+            throw new PipelineException(at(file, e.getProblemMark()) + ": not YAML: " + context + e.getProblem(), e);
+        } catch (YAMLException e) {
+            throw new PipelineException(
+                    file + ": not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+        }
+    }
+
+    private JsonNode value(Node node, List<String> path) {
+        if (path.size() > DEPTH_MAX) {
+            throw new PipelineException(at(file, node.getStartMark()) + ": an alias contains itself");
+        }
+        if (node instanceof MappingNode mapping) {
+            return map(mapping, path);
+        }
+        if (node instanceof SequenceNode sequence) {
+            ArrayNode list = JsonNodeFactory.instance.arrayNode();
+            for (Node element : sequence.getValue()) {
+                List<String> place = with(path, Integer.toString(list.size()));
+                lines.put(place, element.getStartMark().getLine() + 1);
+                list.add(value(element, place));
+            }
+            return list;
+        }
+        var scalar = (ScalarNode) node;
+        boolean isNothing = scalar.getTag().equals(Tag.NULL) && scalar.getScalarStyle() == ScalarStyle.PLAIN;
+        return isNothing ? JsonNodeFactory.instance.nullNode() : JsonNodeFactory.instance.textNode(scalar.getValue());
+    }
+
+    private ObjectNode map(MappingNode mapping, List<String> path) {
+        ObjectNode map = JsonNodeFactory.instance.objectNode();
+        for (NodeTuple entry : mapping.getValue()) {
+            if (!(entry.getKeyNode() instanceof ScalarNode key)) {
+                throw new PipelineException(at(file, entry.getKeyNode().getStartMark()) + ": a key is plain text");
+            }
+            if (map.has(key.getValue())) {
+                throw new PipelineException(
+                        at(file, key.getStartMark()) + ": the key '" + key.getValue() + "' is there twice: remove one");
+            }
+            lines.put(with(path, key.getValue()), key.getStartMark().getLine() + 1);
+            boolean isSetting = holdsSettings.test(path) && entry.getValueNode() instanceof ScalarNode;
+            map.set(
+                    key.getValue(),
+                    isSetting
+                            ? JsonNodeFactory.instance.textNode(((ScalarNode) entry.getValueNode()).getValue())
+                            : value(entry.getValueNode(), with(path, key.getValue())));
+        }
+        return map;
+    }
+
+    static List<String> with(List<String> path, String key) {
+        List<String> longer = new ArrayList<>(path);
+        longer.add(key);
+        return longer;
+    }
+
+    private static String at(Path file, @Nullable Mark mark) {
+        return mark == null ? file.toString() : file + ":" + (mark.getLine() + 1);
+    }
+}

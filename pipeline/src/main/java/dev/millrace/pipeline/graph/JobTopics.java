@@ -1,0 +1,20 @@
+package dev.millrace.pipeline.graph;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The topics that a job's topology names, without those that the job creates for itself.
+ *
+ * @param tables the inputs of tables that its streams look up
+ * @param global the inputs of global tables, which its group does not read
+ * @param mergedByTime whether several inputs meet in a window, where the records of a slower input would be late
+ */
+public record JobTopics(
+        Set<String> inputs,
+        List<Pattern> inputPatterns,
+        Set<String> outputs,
+        Set<String> tables,
+        Set<String> global,
+        boolean mergedByTime) {}

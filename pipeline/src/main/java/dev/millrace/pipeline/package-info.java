@@ -1,0 +1,2 @@
+/** A pipeline from its file to its end. */
+package dev.millrace.pipeline;

@@ -1,0 +1,34 @@
+package dev.millrace.pipeline;
+
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.List;
+
+@AnalyzeClasses(packages = "dev.millrace.pipeline", importOptions = ImportOption.DoNotIncludeTests.class)
+class ArchitectureTest {
+
+    /** In the order of a pipeline's way. */
+    private static final List<String> PACKAGES =
+            List.of("declaration", "code", "graph", "end", "job", "plan", "rollout", "report");
+
+    @ArchTest
+    static final ArchRule packages_use_those_before_them_only = layers();
+
+    private static ArchRule layers() {
+        LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        for (String name : PACKAGES) {
+            layers = layers.optionalLayer(name).definedBy("dev.millrace.pipeline." + name + "..");
+        }
+        for (int i = 0; i < PACKAGES.size(); i++) {
+            layers = layers.whereLayer(PACKAGES.get(i))
+                    .mayOnlyBeAccessedByLayers(
+                            PACKAGES.subList(i, PACKAGES.size()).toArray(String[]::new));
+        }
+        return layers;
+    }
+}

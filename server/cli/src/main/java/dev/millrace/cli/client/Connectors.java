@@ -1,0 +1,106 @@
+package dev.millrace.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.server.UserError;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads connectors and sets their states, on Millrace or Kafka Connect. */
+public final class Connectors {
+    private final RestClient client;
+
+    public Connectors(RestClient client) {
+        this.client = client;
+    }
+
+    public List<String> names() {
+        JsonNode names = client.find("/connectors")
+                .filter(JsonNode::isArray)
+                .orElseThrow(() -> new UserError(
+                        client.url() + " has no Connect API: check the URL, and that process.roles has connect"));
+        return names.valueStream().map(JsonNode::asText).sorted().toList();
+    }
+
+    /** Returns these names after a check that all exist, or all names for an empty list. */
+    public List<String> select(List<String> wanted) {
+        List<String> names = names();
+        for (String name : wanted) {
+            if (!names.contains(name)) {
+                throw new UserError("no connector " + name + ": "
+                        + NearestName.of(name, names)
+                                .map(near -> "did you mean " + near + "?")
+                                .orElse("millrace get lists them"));
+            }
+        }
+        return wanted.isEmpty() ? names : wanted.stream().distinct().toList();
+    }
+
+    /** Returns the config as the worker answers. Kafka Connect's has passwords in clear text. */
+    public Optional<Map<String, String>> config(String name) {
+        return client.find(RestClient.path("connectors", name, "config")).map(answer -> {
+            Map<String, String> config = new TreeMap<>();
+            answer.forEachEntry((setting, value) -> config.put(setting, value.asText()));
+            return config;
+        });
+    }
+
+    /** Returns the status. Kafka Connect has none for a new connector, which counts as unassigned. */
+    public Status status(String name) {
+        return client.find(RestClient.path("connectors", name, "status"))
+                .map(answer -> RestClient.as(answer, Status.class))
+                .orElseGet(() -> new Status(name, "unknown", new Status.Part(null, "UNASSIGNED", "", null), List.of()));
+    }
+
+    /** Returns the activity of a connector and its tasks; empty on Kafka Connect. */
+    public Optional<JsonNode> details(String name) {
+        return client.isMillrace()
+                ? client.find(RestClient.path("connectors", name, "status", "details"))
+                : Optional.empty();
+    }
+
+    /** Returns target states and owners. Kafka Connect shows no target state, so it is derived from the status. */
+    public Map<String, ConnectorSummary> summaries(List<String> names) {
+        JsonNode known = client.isMillrace() ? client.get("/deploy/connectors") : null;
+        Map<String, ConnectorSummary> summaries = new LinkedHashMap<>();
+        for (String name : names) {
+            summaries.put(
+                    name,
+                    known != null && known.has(name)
+                            ? RestClient.as(known.get(name), ConnectorSummary.class)
+                            : new ConnectorSummary(derivedTarget(name), null));
+        }
+        return summaries;
+    }
+
+    public ConnectorSummary summary(String name) {
+        return Objects.requireNonNull(summaries(List.of(name)).get(name));
+    }
+
+    private TargetState derivedTarget(String name) {
+        return switch (status(name).connector().state()) {
+            case "PAUSED" -> TargetState.PAUSED;
+            case "STOPPED" -> TargetState.STOPPED;
+            default -> TargetState.RUNNING;
+        };
+    }
+
+    public void setTarget(String name, TargetState target) {
+        client.send("PUT", RestClient.path("connectors", name, verb(target)), null);
+    }
+
+    /** Returns the name of the route and the command that set a state. */
+    public static String verb(TargetState target) {
+        return switch (target) {
+            case RUNNING -> "resume";
+            case PAUSED -> "pause";
+            case STOPPED -> "stop";
+        };
+    }
+}

@@ -1,0 +1,172 @@
+package dev.millrace.cli.client;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.server.UserError;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends JSON requests to a worker of Millrace or Kafka Connect. Failed requests throw {@link RestException}. One thread. */
+public final class RestClient {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Longer than the 90 s after which Kafka Connect answers with its own error. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final int REBALANCE_ATTEMPTS_MAX = 60;
+    private static final long REBALANCE_BACKOFF_MS = 500;
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private final WorkerAddress address;
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .build();
+    private @Nullable Boolean millrace;
+
+    public RestClient(String url) {
+        this.address = WorkerAddress.parse(url);
+    }
+
+    /** Returns the path of these segments, each encoded. */
+    public static String path(String... segments) {
+        return Stream.of(segments)
+                .map(segment -> {
+                    if (segment.matches("\\.{0,2}")) {
+                        throw new UserError("'" + segment + "' is no name: check the arguments");
+                    }
+                    return "/" + encode(segment);
+                })
+                .collect(Collectors.joining());
+    }
+
+    /** Encodes a path segment or the value of a query parameter. */
+    public static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Binds an answer to a record. Unknown fields are ignored. */
+    public static <T> T as(JsonNode answer, Class<T> type) {
+        return JSON.convertValue(answer, type);
+    }
+
+    /** Returns the URL without credentials. */
+    public String url() {
+        return address.url();
+    }
+
+    /** Returns whether the worker has Millrace's own routes. */
+    public boolean isMillrace() {
+        if (millrace == null) {
+            millrace = find("/deploy").filter(answer -> answer.has("version")).isPresent();
+        }
+        return millrace;
+    }
+
+    /** Refuses a feature that Kafka Connect's API can't serve. */
+    public void requireMillrace(String feature) {
+        if (!isMillrace()) {
+            throw new UserError(feature + " needs a Millrace worker: " + address + " has only Kafka Connect's API");
+        }
+    }
+
+    public JsonNode get(String path) {
+        return send("GET", path, null);
+    }
+
+    /** Returns the answer to a GET; empty for status 404. */
+    public Optional<JsonNode> find(String path) {
+        try {
+            return Optional.of(get(path));
+        } catch (RestException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the answer; a missing node if it has no body. Repeats a request that Kafka Connect refuses during a rebalance. */
+    public JsonNode send(String method, String path, @Nullable Object body) {
+        return send(method, path, body, REQUEST_TIMEOUT);
+    }
+
+    /** Sends a request with its own timeout. */
+    public JsonNode send(String method, String path, @Nullable Object body, Duration timeout) {
+        HttpRequest request = request(method, path, body, timeout);
+        try {
+            for (int attempt = 1; ; attempt++) {
+                HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+                if (!isRebalancing(response) || attempt == REBALANCE_ATTEMPTS_MAX) {
+                    return answer(response);
+                }
+                Thread.sleep(REBALANCE_BACKOFF_MS);
+            }
+        } catch (IOException e) {
+            throw new RestException(
+                    RestException.NO_ANSWER,
+                    "no answer from " + address + " (" + Objects.requireNonNullElse(e.getMessage(), "can't connect")
+                            + "): start the worker, or name another with --url or MILLRACE_URL",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RestException(RestException.NO_ANSWER, "the request to " + address + " was interrupted", e);
+        }
+    }
+
+    private static boolean isRebalancing(HttpResponse<String> response) {
+        return (response.statusCode() == 409 && response.body().contains("Cannot complete request"))
+                || (response.statusCode() == 500 && response.body().contains("a rebalance is expected"));
+    }
+
+    private HttpRequest request(String method, String path, @Nullable Object body, Duration timeout) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.url() + path))
+                .timeout(timeout)
+                .header("Accept", "application/json")
+                .header("Content-Type", "application/json")
+                .method(
+                        method,
+                        body == null
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(
+                                        JSON.valueToTree(body).toString()));
+        if (address.authorization() != null) {
+            request.header("Authorization", address.authorization());
+        }
+        return request.build();
+    }
+
+    private JsonNode answer(HttpResponse<String> response) {
+        int status = response.statusCode();
+        if (status == 401) {
+            throw new RestException(
+                    status,
+                    address + " needs valid credentials: put USER:PASSWORD@ before the host in MILLRACE_URL",
+                    null);
+        }
+        String foreign = address + " answers with status " + status + ", and not like a Connect worker: check the URL";
+        try {
+            JsonNode body = JSON.readTree(response.body());
+            if (status / 100 != 2) {
+                throw new RestException(status, body.path("message").asText(foreign), null);
+            }
+            return body;
+        } catch (JsonProcessingException e) {
+            throw new RestException(status, foreign, e);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.millrace.cli.client;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.plan.TargetState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The answer of {@code GET /connectors/{name}/status}. States are text, since a worker may have more than this client knows. */
+public record Status(String name, String type, Part connector, List<Part> tasks) {
+    /** A task, or without an id the connector itself. */
+    public record Part(
+            @Nullable Integer id,
+            String state,
+            @JsonProperty("worker_id") String workerId,
+            @Nullable String trace) {
+        public String label() {
+            return id == null ? "connector" : "task " + id;
+        }
+
+        /** Returns the first line of the trace and its last cause, unless that repeats it. */
+        public String error() {
+            List<String> lines = Objects.requireNonNullElse(trace, "").lines().toList();
+            String first = lines.isEmpty() ? "" : lines.get(0);
+            return plain(first
+                    + lines.stream()
+                            .filter(line -> line.startsWith("Caused by: "))
+                            .reduce((outer, inner) -> inner)
+                            .filter(cause -> !first.contains(cause.replaceFirst("^Caused by: (\\S+: )?", "")))
+                            .map(cause -> " " + cause)
+                            .orElse(""));
+        }
+    }
+
+    /** Removes the names of Connect's exceptions, which wrap most errors of connectors. */
+    public static String plain(String error) {
+        return error.replaceAll("org\\.apache\\.kafka\\.connect\\.errors\\.\\w+: ", "");
+    }
+
+    public List<Part> parts() {
+        return Stream.concat(Stream.of(connector), tasks.stream()).toList();
+    }
+
+    /** Returns the failed parts, without a connector whose trace only repeats that of a task. */
+    public List<Part> failures() {
+        String own = Objects.requireNonNullElse(connector.trace(), "");
+        boolean repeats = tasks.stream().anyMatch(task -> task.trace() != null && own.endsWith(task.trace()));
+        return (repeats ? tasks : parts())
+                .stream().filter(part -> part.state().equals("FAILED")).toList();
+    }
+
+    public boolean reached(TargetState target) {
+        return parts().stream().allMatch(part -> part.state().equals(target.name()));
+    }
+
+    /** Returns the number of tasks in each state, such as {@code 1 FAILED, 2 RUNNING}. */
+    public String taskStates() {
+        Map<String, Long> counts =
+                tasks.stream().collect(Collectors.groupingBy(Part::state, TreeMap::new, Collectors.counting()));
+        return counts.isEmpty()
+                ? "none"
+                : counts.entrySet().stream()
+                        .map(count -> count.getValue() + " " + count.getKey())
+                        .collect(Collectors.joining(", "));
+    }
+}

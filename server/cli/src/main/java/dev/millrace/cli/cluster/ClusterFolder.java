@@ -1,0 +1,79 @@
+package dev.millrace.cli.cluster;
+
+import dev.millrace.server.UserError;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** Owns the folder of a cluster on this machine: its layout, its lock, and a folder per node. */
+record ClusterFolder(Path path) {
+
+    private static final String LAYOUT = "cluster.properties";
+    private static final String LOCK = "cluster.lock";
+
+    Optional<ClusterLayout> layout() throws IOException {
+        Path file = path.resolve(LAYOUT);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        var stored = new Properties();
+        try {
+            stored.load(new StringReader(Files.readString(file)));
+            String schemasPort = stored.getProperty("schemas.port");
+            return Optional.of(new ClusterLayout(
+                    Integer.parseInt(stored.getProperty("nodes", "")),
+                    Integer.parseInt(stored.getProperty("base.port", "")),
+                    schemasPort == null ? null : Integer.valueOf(schemasPort)));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(file + " is damaged: expected the lines nodes=NUMBER and base.port=PORT", e);
+        }
+    }
+
+    ClusterLayout requireLayout() throws IOException {
+        return layout().orElseThrow(() -> new UserError(
+                "no cluster in " + path + ": name its folder with --data, or run 'millrace cluster start'"));
+    }
+
+    /** Refuses a folder with other content. Call without a layout. */
+    void requireUnused() throws IOException {
+        if (Files.exists(path)) {
+            try (Stream<Path> files = Files.list(path)) {
+                if (files.anyMatch(file -> !file.endsWith(LOCK))) {
+                    throw new UserError(path + " has files, but no cluster: name an empty or new folder with --data");
+                }
+            }
+        }
+    }
+
+    void store(ClusterLayout layout) throws IOException {
+        if (layout().isEmpty()) {
+            String schemas = layout.schemasPort() == null ? "" : "schemas.port=" + layout.schemasPort() + "\n";
+            Files.writeString(
+                    path.resolve(LAYOUT),
+                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + schemas);
+        }
+    }
+
+    /** Excludes other commands until the result is closed. Creates the folder. */
+    Closeable lock() throws IOException {
+        Files.createDirectories(path);
+        FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (channel.tryLock() == null) {
+            channel.close();
+            throw new UserError(
+                    "another command is starting or stopping the cluster in " + path + ": wait for its end");
+        }
+        return channel;
+    }
+
+    LocalNode node(int id) {
+        return new LocalNode(id, path.resolve("node-" + id));
+    }
+}

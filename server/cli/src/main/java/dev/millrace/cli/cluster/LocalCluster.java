@@ -1,0 +1,169 @@
+package dev.millrace.cli.cluster;
+
+import dev.millrace.server.UserError;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and stops the nodes of a cluster on this machine. Never removes data. */
+public final class LocalCluster {
+
+    private static final long POLL_MS = 50;
+    private static final long STOP_SECONDS_MAX = 60;
+
+    private final ClusterFolder folder;
+    private final Consumer<String> progress;
+
+    public LocalCluster(Path folder, Consumer<String> progress) {
+        this.folder = new ClusterFolder(folder.toAbsolutePath().normalize());
+        this.progress = progress;
+    }
+
+    /**
+     * Starts the nodes that don't run, and waits until they are ready.
+     *
+     * @param nodes null for the number of the existing cluster, or the default
+     * @param basePort null for the port of the existing cluster, or the default
+     * @param schemasPort null for the port of the existing cluster, or no schema registry
+     */
+    public Report start(
+            Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
+            throws IOException, InterruptedException {
+        if (folder.layout().isEmpty()) {
+            // The lock creates the folder, and a refused start must leave none.
+            folder.requireUnused();
+            startable(layout(nodes, basePort, schemasPort));
+        }
+        Closeable lock = folder.lock();
+        try (lock) {
+            ClusterLayout layout = layout(nodes, basePort, schemasPort);
+            List<LocalNode> stopped = startable(layout);
+            folder.store(layout);
+            for (LocalNode node : stopped) {
+                progress.accept("starting node " + node.id());
+                node.launch(launcher, layout.settings(node.id()));
+            }
+            new StartWatch(progress).awaitReady(stopped);
+            return report(layout);
+        }
+    }
+
+    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
+            throws IOException {
+        Optional<ClusterLayout> stored = folder.layout();
+        ClusterLayout known = stored.orElse(ClusterLayout.DEFAULT);
+        var wanted = new ClusterLayout(
+                nodes == null ? known.nodes() : nodes,
+                basePort == null ? known.basePort() : basePort,
+                schemasPort == null ? known.schemasPort() : schemasPort);
+        if (stored.isPresent() && !Objects.equals(wanted.schemasPort(), known.schemasPort())) {
+            throw new UserError("--schemas-port is for a new cluster: in the server.properties of each node in "
+                    + folder.path() + ", add schemas to process.roles and set http.listeners");
+        }
+        if (stored.isPresent() && !wanted.equals(known)) {
+            throw new UserError("the cluster in " + folder.path() + " has -n " + known.nodes() + " and --base-port "
+                    + known.basePort() + ": keep them, or name another folder with --data");
+        }
+        return wanted;
+    }
+
+    /** Returns the stopped nodes, and checks their ports. */
+    private List<LocalNode> startable(ClusterLayout layout) throws IOException {
+        List<LocalNode> stopped = new ArrayList<>();
+        for (int id : layout.ids()) {
+            if (folder.node(id).process().isEmpty()) {
+                layout.ports(id).forEach(port -> requireFree(id, port, "--base-port"));
+                layout.schemasPort(id).ifPresent(port -> requireFree(id, port, "--schemas-port"));
+                stopped.add(folder.node(id));
+            }
+        }
+        return stopped;
+    }
+
+    private static void requireFree(int id, int port, String option) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        } catch (IOException e) {
+            throw new UserError(
+                    "port " + port + " of node " + id + " can't be used (" + e.getMessage()
+                            + "): free it, or give a new cluster another " + option,
+                    e);
+        }
+    }
+
+    /** Stops one node, or all for null, and waits for their end. */
+    public Report stop(@Nullable Integer only) throws IOException, InterruptedException {
+        ClusterLayout layout = folder.requireLayout();
+        if (only != null && !layout.ids().contains(only)) {
+            throw new UserError("the cluster has no node " + only + ": expected 1 to " + layout.nodes());
+        }
+        List<Integer> ids = only == null ? layout.ids() : List.of(only);
+        Closeable lock = folder.lock();
+        try (lock) {
+            // The voters stop last, because a handover needs the quorum.
+            stopTogether(ids.stream()
+                    .filter(id -> !layout.isVoter(id))
+                    .map(folder::node)
+                    .toList());
+            stopTogether(ids.stream().filter(layout::isVoter).map(folder::node).toList());
+            return report(layout);
+        }
+    }
+
+    private void stopTogether(List<LocalNode> nodes) throws IOException, InterruptedException {
+        for (LocalNode node : nodes) {
+            node.process().ifPresent(process -> {
+                progress.accept("stopping node " + node.id());
+                process.destroy();
+            });
+        }
+        long startNs = System.nanoTime();
+        for (LocalNode node : nodes) {
+            for (var process = node.process(); process.isPresent(); process = node.process()) {
+                if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX)) {
+                    throw new UserError("node " + node.id() + " still runs after " + STOP_SECONDS_MAX + " s: see "
+                            + node.log() + ", or end it with 'kill -9 "
+                            + process.get().pid() + "'");
+                }
+                Thread.sleep(POLL_MS);
+            }
+        }
+    }
+
+    /** Returns the addresses of the running nodes. */
+    public String bootstrapServers() throws IOException {
+        String running = report(folder.requireLayout()).nodes().stream()
+                .filter(node -> node.pid() != null)
+                .map(LocalReport.Member::address)
+                .collect(Collectors.joining(","));
+        if (running.isEmpty()) {
+            throw new UserError("the cluster in " + folder.path() + " is stopped: run 'millrace cluster start'");
+        }
+        return running;
+    }
+
+    private LocalReport report(ClusterLayout layout) throws IOException {
+        List<LocalReport.Member> members = new ArrayList<>();
+        for (int id : layout.ids()) {
+            LocalNode node = folder.node(id);
+            members.add(new LocalReport.Member(
+                    id,
+                    layout.address(id),
+                    node.process().map(ProcessHandle::pid).orElse(null),
+                    node.log().toString()));
+        }
+        return new LocalReport(
+                folder.path().toString(), layout.bootstrapServers(), layout.schemaRegistryUrls(), members);
+    }
+}

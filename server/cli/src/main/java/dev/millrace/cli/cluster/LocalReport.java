@@ -1,0 +1,43 @@
+package dev.millrace.cli.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.millrace.cli.TextTable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes of a cluster on this machine.
+ *
+ * @param schemaRegistryUrl null for a cluster without a schema registry
+ */
+record LocalReport(
+        String data,
+        String bootstrapServers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaRegistryUrl,
+        List<Member> nodes)
+        implements Report {
+
+    /** @param pid null for a stopped node */
+    record Member(int id, String address, @Nullable Long pid, String log) {}
+
+    @Override
+    public List<String> lines() {
+        long running = nodes.stream().filter(node -> node.pid() != null).count();
+        if (running == 0) {
+            return List.of("cluster stopped; its data stays in " + data);
+        }
+        var table = new TextTable(List.of("node", "address", "pid", "log"));
+        for (Member node : nodes) {
+            table.add(List.of(
+                    Integer.toString(node.id()),
+                    node.address(),
+                    node.pid() == null ? "stopped" : node.pid().toString(),
+                    node.log()));
+        }
+        String registry = schemaRegistryUrl == null ? "" : "\nschema registry " + schemaRegistryUrl;
+        return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers
+                        + registry)
+                .lines()
+                .toList();
+    }
+}

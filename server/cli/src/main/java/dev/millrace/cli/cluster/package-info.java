@@ -1,0 +1,2 @@
+/** Owns {@code millrace cluster}: the processes of a cluster on this machine, and the status and rebalancing of any cluster. */
+package dev.millrace.cli.cluster;

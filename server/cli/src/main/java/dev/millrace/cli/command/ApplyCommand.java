@@ -1,0 +1,92 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.deploy.Deployer;
+import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ApplyRequest.Flag;
+import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.Pipeline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace apply}: makes the cluster's connectors equal to the files. */
+final class ApplyCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "apply";
+    }
+
+    @Override
+    public String arguments() {
+        return "PATH";
+    }
+
+    @Override
+    public String description() {
+        return "Validates all changed connectors, deploys them, and waits until they run." + DeclarationArgument.HELP;
+    }
+
+    @Override
+    Options ownOptions() {
+        return WaitOptions.addTo(requestOptions().addOption(DeployCommands.dryRunOption()));
+    }
+
+    static Options requestOptions() {
+        return new Options()
+                .addOption(DeclarationArgument.setOption())
+                .addOption(Command.valued(
+                        "deployment",
+                        "NAME",
+                        "The deployment that owns these connectors. Default: the name: of a pipeline, otherwise none."))
+                .addOption(Command.flag("prune", "Delete the deployment's connectors that PATH does not declare."))
+                .addOption(Command.flag("take-over", "Allow changes to connectors of another deployment."))
+                .addOption(Command.flag("skip-topics", "Neither check nor create the topics of a pipeline."));
+    }
+
+    @Override
+    Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        boolean dryRun = invocation.has("dry-run");
+        StatusWatch watch = WaitOptions.watch(invocation, client);
+        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
+        return RolloutResult.of(send(invocation, client, declaration, dryRun), dryRun, declaration.connectors(), watch);
+    }
+
+    static ApplyReport send(Invocation invocation, RestClient client, Declaration declaration, boolean dryRun)
+            throws UsageException {
+        DeclarationArgument.requireContent(invocation, declaration);
+        if (invocation.has("prune") && declaration.kind() == Declaration.Kind.FILE) {
+            throw new UsageException("--prune needs the whole deployment: name the folder instead of one file");
+        }
+        String deployment = invocation.value("deployment").orElse(declaration.name());
+        if (deployment != null && deployment.isBlank()) {
+            throw new UsageException("--deployment is empty: give it a name");
+        }
+        if (!declaration.jobs().isEmpty()) {
+            invocation.progress("note: workers run no jobs, so these are not deployed; start them with millrace run "
+                    + DeclarationArgument.path(invocation) + " --bootstrap-servers HOST:PORT --only "
+                    + String.join(",", declaration.jobs()));
+        }
+        List<ApplyRequest.Wanted> connectors = declaration.connectors().stream()
+                .map(connector ->
+                        new ApplyRequest.Wanted(connector.name(), connector.config(), connector.initialState()))
+                .toList();
+        List<ApplyRequest.Topic> topics =
+                invocation.has("skip-topics") ? List.of() : Pipeline.Topic.named(declaration.topics());
+        Set<Flag> flags = Stream.of(Flag.values())
+                .filter(flag -> switch (flag) {
+                    case DRY_RUN -> dryRun;
+                    case PRUNE -> invocation.has("prune");
+                    case TAKE_OVER -> invocation.has("take-over");
+                    case STRICT -> declaration.kind() == Declaration.Kind.PIPELINE;
+                })
+                .collect(Collectors.toSet());
+        return new Deployer(client, invocation::progress)
+                .apply(new ApplyRequest(deployment, connectors, topics, flags));
+    }
+}

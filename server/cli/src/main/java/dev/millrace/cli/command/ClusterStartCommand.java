@@ -1,0 +1,52 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.cluster.Report;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace cluster start}: starts a cluster on this machine. */
+final class ClusterStartCommand extends ClusterCommand {
+
+    @Override
+    public String name() {
+        return "cluster start";
+    }
+
+    @Override
+    public String description() {
+        return "Starts a cluster on this machine in the background. A later call starts the stopped nodes with their data.";
+    }
+
+    @Override
+    Options ownOptions() {
+        return new Options()
+                .addOption(Option.builder("n")
+                        .longOpt("nodes")
+                        .hasArg()
+                        .argName("NUMBER")
+                        .desc("The number of nodes of a new cluster. Default: 3.")
+                        .get())
+                .addOption(Command.valued(
+                        "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."))
+                .addOption(Command.valued(
+                        "schemas-port",
+                        "PORT",
+                        "Runs the schema registry on each node of a new cluster, from this port on, such as 8081."));
+    }
+
+    @Override
+    Report run(Invocation invocation, Consumer<String> progress)
+            throws UsageException, IOException, InterruptedException {
+        Path launcher = Path.of(System.getProperty("millrace.home", "."), "bin", "millrace")
+                .toAbsolutePath();
+        return local(invocation, progress)
+                .start(
+                        launcher,
+                        invocation.number("nodes", 1).orElse(null),
+                        invocation.number("base-port", 1).orElse(null),
+                        invocation.number("schemas-port", 1).orElse(null));
+    }
+}

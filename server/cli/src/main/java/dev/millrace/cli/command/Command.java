@@ -1,0 +1,43 @@
+package dev.millrace.cli.command;
+
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** A command of {@code millrace}. Stateless: one object serves any number of calls. */
+interface Command {
+
+    String name();
+
+    /** Returns the arguments after the options, as help shows them; empty for none. */
+    String arguments();
+
+    /** Returns one sentence for help. */
+    String description();
+
+    /** Returns a new set of options, since a parser changes it. */
+    Options options();
+
+    /**
+     * Runs the command.
+     *
+     * @return the exit status
+     * @throws UsageException when the arguments are wrong
+     * @throws Exception any other error; its message is shown
+     */
+    int execute(Invocation invocation) throws Exception;
+
+    /** Returns an option without a value. */
+    static Option flag(String name, String description) {
+        return Option.builder().longOpt(name).desc(description).get();
+    }
+
+    /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */
+    static Option valued(String name, String value, String description) {
+        return Option.builder()
+                .longOpt(name)
+                .hasArg()
+                .argName(value)
+                .desc(description)
+                .get();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.DeclarationReader;
+import dev.millrace.server.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.commons.cli.Option;
+
+/** The argument {@code PATH} with the option {@code --set}: a connector file, a folder of them, or a pipeline. */
+final class DeclarationArgument {
+    static final String HELP = " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
+
+    private static final Pattern DATA_FILE = Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt)(\\.gz)?$");
+
+    private DeclarationArgument() {}
+
+    static Option setOption() {
+        return Command.valued(
+                "set", "VARIABLE=VALUE", "The value of one of the pipeline's variables. May be given several times.");
+    }
+
+    static Path path(Invocation invocation) throws UsageException {
+        return Path.of(invocation.requiredArgument("PATH"));
+    }
+
+    /** Returns a reader with the variables of {@code --set} and further ones, such as {@code data.dir}. */
+    static DeclarationReader reader(Invocation invocation, Map<String, String> given) throws UsageException {
+        Path layouts = Path.of(System.getProperty("millrace.home", "."), "config", "layouts");
+        return new DeclarationReader(List.of(layouts), invocation.assignments("set"), given);
+    }
+
+    /** Names the skipped entries of a folder, and refuses a folder without connector files. */
+    static void requireContent(Invocation invocation, Declaration declaration) throws UsageException {
+        declaration
+                .skipped()
+                .forEach(entry -> invocation.progress(
+                        "note: " + entry + " is skipped: a subfolder or pipeline needs its own call"));
+        if (declaration.kind() == Declaration.Kind.FOLDER
+                && declaration.connectors().isEmpty()
+                && declaration.errors().isEmpty()) {
+            throw new UserError(
+                    path(invocation) + " has no .json or .properties file and no pipeline.yaml: check the path");
+        }
+    }
+
+    /** Reads the argument, and fails on the first file with an error. */
+    static Declaration read(Invocation invocation, Map<String, String> given) throws UsageException {
+        Path path = path(invocation);
+        Declaration declaration = reader(invocation, given).read(path);
+        if (declaration.kind() == Declaration.Kind.FILE
+                && !declaration.errors().isEmpty()
+                && DATA_FILE.matcher(path.toString()).find()) {
+            throw new UserError(path + " holds data, but this command takes a connector file, a folder of them, or a"
+                    + " pipeline: to see its records, preview a file source.properties with the lines name=source,"
+                    + " connector.class=CsvSourceConnector, topic=source and input.path=" + path);
+        }
+        return declaration.requireNoErrors();
+    }
+}

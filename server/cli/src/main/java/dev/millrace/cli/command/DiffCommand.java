@@ -1,0 +1,43 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.pipeline.declaration.Declaration;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace diff}: shows the changes that {@code apply} would make. */
+final class DiffCommand extends RestCommand {
+    private static final int STATUS_DIFFERENT = 3;
+
+    @Override
+    public String name() {
+        return "diff";
+    }
+
+    @Override
+    public String arguments() {
+        return "PATH";
+    }
+
+    @Override
+    public String description() {
+        return "Shows and validates the changes that apply would make." + DeclarationArgument.HELP;
+    }
+
+    @Override
+    Options ownOptions() {
+        return ApplyCommand.requestOptions()
+                .addOption(Command.flag("exit-code", "End with status " + STATUS_DIFFERENT + " if there are changes."));
+    }
+
+    @Override
+    Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
+        ApplyReport report = ApplyCommand.send(invocation, client, declaration, true);
+        Result result = RolloutResult.of(report, true, declaration.connectors(), WaitOptions.watch(invocation, client));
+        return invocation.has("exit-code") && report.differs() && !report.failed()
+                ? new Result(result.json(), result.lines(), STATUS_DIFFERENT)
+                : result;
+    }
+}

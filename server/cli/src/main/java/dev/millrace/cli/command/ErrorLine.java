@@ -1,0 +1,50 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestException;
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.server.TerminalText;
+import dev.millrace.server.UserError;
+import java.io.PrintWriter;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prints the error that ends a command as one line on standard error. Stack traces of errors that the user can't fix go to
+ * the log.
+ */
+final class ErrorLine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ErrorLine.class);
+
+    private ErrorLine() {}
+
+    /** Prints the line for an exception. */
+    static void print(PrintWriter err, Throwable exception) {
+        if (!isUsersToMend(exception)) {
+            LOG.error("Unexpected", exception);
+        }
+        err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(oneLine(exception))));
+        err.flush();
+    }
+
+    private static boolean isUsersToMend(Throwable exception) {
+        return exception instanceof UserError
+                || exception instanceof RestException
+                || exception instanceof PipelineException
+                || exception instanceof ConnectException
+                || exception instanceof KafkaException;
+    }
+
+    private static String oneLine(Throwable exception) {
+        String message = exception.getMessage();
+        String line = message == null || message.isBlank()
+                ? exception.getClass().getSimpleName()
+                : message.replaceAll("\\s*\\R\\s*", " ").strip();
+        return isUsersToMend(exception)
+                ? line
+                : "unexpected " + exception.getClass().getSimpleName() + ": " + line;
+    }
+}

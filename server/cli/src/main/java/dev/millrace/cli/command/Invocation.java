@@ -1,0 +1,125 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.server.TerminalText;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.cli.CommandLine;
+
+/** The options and arguments of a command, and its output. */
+final class Invocation {
+
+    private final CommandLine line;
+    private final PrintWriter out;
+    private final PrintWriter err;
+
+    Invocation(CommandLine line, PrintWriter out, PrintWriter err) {
+        this.line = line;
+        this.out = out;
+        this.err = err;
+    }
+
+    PrintWriter out() {
+        return out;
+    }
+
+    PrintWriter err() {
+        return err;
+    }
+
+    boolean has(String option) {
+        return line.hasOption(option);
+    }
+
+    /** Returns the value of an option that may be given once. */
+    Optional<String> value(String option) throws UsageException {
+        List<String> values = values(option);
+        if (values.size() > 1) {
+            throw new UsageException(
+                    "--" + option + " is given " + values.size() + " times: " + String.join(", ", values));
+        }
+        return values.stream().findFirst();
+    }
+
+    /** Returns the values of an option that may be given several times. */
+    List<String> values(String option) {
+        String[] values = line.getOptionValues(option);
+        return values == null ? List.of() : List.of(values);
+    }
+
+    /** Returns the whole number of an option that may be given once. */
+    Optional<Integer> number(String option, int min) throws UsageException {
+        Optional<String> value = value(option);
+        return value.isEmpty() ? Optional.empty() : Optional.of(parseNumber(option, value.get(), min));
+    }
+
+    /** Returns the whole numbers of an option that may be given several times. */
+    List<Integer> numbers(String option, int min) throws UsageException {
+        List<Integer> numbers = new ArrayList<>();
+        for (String value : values(option)) {
+            numbers.add(parseNumber(option, value, min));
+        }
+        return numbers;
+    }
+
+    private static int parseNumber(String option, String value, int min) throws UsageException {
+        if (!value.matches("\\d{1,10}") || Long.parseLong(value) < min || Long.parseLong(value) > Integer.MAX_VALUE) {
+            throw new UsageException(
+                    "--" + option + " " + value + ": expected a whole number from " + min + " to " + Integer.MAX_VALUE);
+        }
+        return Integer.parseInt(value);
+    }
+
+    /** Returns whether {@code --output} asks for JSON. */
+    boolean wantsJson() throws UsageException {
+        String output = value("output").orElse("text");
+        return switch (output) {
+            case "json" -> true;
+            case "text" -> false;
+            default -> throw new UsageException("--output " + output + ": expected text or json");
+        };
+    }
+
+    /** Returns the values of an option in the form {@code NAME=VALUE}. */
+    Map<String, String> assignments(String option) throws UsageException {
+        Map<String, String> assigned = new LinkedHashMap<>();
+        for (String value : values(option)) {
+            int equals = value.indexOf('=');
+            if (equals <= 0) {
+                throw new UsageException("--" + option + " " + value + ": expected NAME=VALUE");
+            }
+            assigned.put(value.substring(0, equals), value.substring(equals + 1));
+        }
+        return assigned;
+    }
+
+    /** Prints a line of progress on standard error. */
+    void progress(String text) {
+        err.println(TerminalText.line(text));
+        err.flush();
+    }
+
+    /** Returns all arguments after the options. */
+    List<String> arguments() {
+        return List.copyOf(line.getArgList());
+    }
+
+    /** Returns the only argument, which help shows under this name. */
+    String requiredArgument(String name) throws UsageException {
+        return argument()
+                .filter(given -> !given.isEmpty())
+                .orElseThrow(() -> new UsageException("no " + name + " given"));
+    }
+
+    /** Returns the argument after the options, if there is one. */
+    Optional<String> argument() throws UsageException {
+        List<String> arguments = line.getArgList();
+        if (arguments.size() > 1) {
+            throw new UsageException("one argument too many: " + arguments.get(1));
+        }
+        return arguments.stream().findFirst();
+    }
+}

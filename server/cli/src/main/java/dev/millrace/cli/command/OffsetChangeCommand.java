@@ -1,0 +1,56 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.cli.offsets.OffsetChange;
+import dev.millrace.cli.offsets.OffsetTarget;
+import dev.millrace.cli.offsets.OffsetText;
+import dev.millrace.cli.offsets.PartitionChoice;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.cli.Options;
+import org.jspecify.annotations.Nullable;
+
+/** The shared part of the commands that change offsets. */
+abstract class OffsetChangeCommand extends RestCommand {
+    @Override
+    public final String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    Options ownOptions() {
+        return WaitOptions.addTo(new Options().addOption(DeployCommands.dryRunOption()));
+    }
+
+    static Options withChoice(Options options) {
+        return options.addOption(
+                        Command.valued("topic", "TOPIC", "Only this topic of a sink. May be given several times."))
+                .addOption(Command.valued(
+                        "partition", "NUMBER", "Only this partition of a sink. May be given several times."));
+    }
+
+    static PartitionChoice choice(Invocation invocation) throws UsageException {
+        return new PartitionChoice(invocation.values("topic"), invocation.numbers("partition", 0));
+    }
+
+    static Result change(Invocation invocation, RestClient client, OffsetTarget target, @Nullable Long timeMs)
+            throws UsageException, InterruptedException {
+        var change = new OffsetChange(invocation.requiredArgument("NAME"), WaitOptions.watch(invocation, client));
+        boolean dryRun = invocation.has("dry-run");
+        OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
+        List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
+        lines.addAll(report.notes());
+        if (dryRun) {
+            lines.add("dry run: nothing is changed");
+        }
+        report.connectors().forEach(connector -> lines.addAll(connector.lines()));
+        report.errors().forEach(error -> lines.add("error: " + error));
+        return new Result(
+                report,
+                lines,
+                report.errors().isEmpty() && report.connectors().stream().allMatch(StatusWatch.Observed::reached)
+                        ? 0
+                        : 1);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.offsets.OffsetClient;
+import dev.millrace.cli.offsets.OffsetText;
+import dev.millrace.cli.offsets.Positions;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace offsets get}: shows committed offsets. */
+final class OffsetsGetCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "offsets get";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    public String description() {
+        return "Shows the committed offsets of a connector, and the lag of a sink.";
+    }
+
+    @Override
+    Options ownOptions() {
+        return new Options();
+    }
+
+    @Override
+    Result run(Invocation invocation, RestClient client) throws UsageException {
+        Positions positions = new OffsetClient(client, invocation.requiredArgument("NAME")).read(null);
+        return new Result(Map.of("offsets", positions.rows()), OffsetText.of(positions));
+    }
+}

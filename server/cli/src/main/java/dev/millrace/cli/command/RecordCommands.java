@@ -1,0 +1,17 @@
+package dev.millrace.cli.command;
+
+import java.util.List;
+
+/** The commands that show, test and replay records. */
+final class RecordCommands {
+    private RecordCommands() {}
+
+    static List<Command> all() {
+        return List.of(
+                new PreviewCommand(),
+                new TestCommand(),
+                new DlqListCommand(),
+                new DlqShowCommand(),
+                new DlqReplayCommand());
+    }
+}

@@ -1,0 +1,24 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.RestClient;
+import org.apache.commons.cli.Options;
+
+/** A command that calls a worker's REST API. */
+abstract class RestCommand extends ResultCommand {
+    private static final String DEFAULT_URL = "http://127.0.0.1:8083";
+
+    abstract Result run(Invocation invocation, RestClient client) throws Exception;
+
+    @Override
+    public final Options options() {
+        return super.options()
+                .addOption(Command.valued(
+                        "url", "URL", "The REST API of any worker. Default: MILLRACE_URL, or " + DEFAULT_URL + "."));
+    }
+
+    @Override
+    final Result run(Invocation invocation) throws Exception {
+        String url = invocation.value("url").orElse(System.getenv().getOrDefault("MILLRACE_URL", DEFAULT_URL));
+        return run(invocation, new RestClient(url));
+    }
+}

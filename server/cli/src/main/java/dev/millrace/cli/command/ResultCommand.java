@@ -1,0 +1,29 @@
+package dev.millrace.cli.command;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.server.TerminalText;
+import java.util.List;
+import org.apache.commons.cli.Options;
+
+/** A command that prints its result as text or JSON, and its progress on standard error. Control characters are escaped. */
+abstract class ResultCommand implements Command {
+    abstract Options ownOptions();
+
+    abstract Result run(Invocation invocation) throws Exception;
+
+    @Override
+    public Options options() {
+        return ownOptions()
+                .addOption(
+                        Command.valued("output", "FORMAT", "text or json: how the result is printed. Default: text."));
+    }
+
+    @Override
+    public final int execute(Invocation invocation) throws Exception {
+        boolean json = invocation.wantsJson();
+        Result result = run(invocation);
+        List<String> lines = json ? List.of(new ObjectMapper().writeValueAsString(result.json())) : result.lines();
+        lines.forEach(line -> invocation.out().println(TerminalText.line(line)));
+        return result.status();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.connect.plan.TargetState;
+
+/** {@code millrace pause}, {@code resume} and {@code stop}. */
+final class TargetStateCommand extends LifecycleCommand {
+    private final TargetState target;
+
+    TargetStateCommand(TargetState target) {
+        this.target = target;
+    }
+
+    @Override
+    public String name() {
+        return Connectors.verb(target);
+    }
+
+    @Override
+    public String description() {
+        return switch (target) {
+            case PAUSED -> "Pauses connectors. Their tasks keep their connections, and move no records.";
+            case RUNNING -> "Resumes paused or stopped connectors.";
+            case STOPPED -> "Stops connectors and ends their tasks. Configs and offsets stay.";
+        };
+    }
+
+    @Override
+    TargetState send(Invocation invocation, RestClient client, String name, TargetState present) {
+        new Connectors(client).setTarget(name, target);
+        return target;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.millrace.cli.deploy;
+
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.plan.TargetState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the changes of a rollout as a diff. */
+public final class ChangeText {
+    private ChangeText() {}
+
+    public static List<String> of(ApplyReport report, boolean dryRun) {
+        List<String> lines = new ArrayList<>();
+        report.topics().forEach((name, outcome) -> lines.add("create topic " + name + outcome(outcome, dryRun)));
+        for (Change change : report.changes()) {
+            if (change.action() != Change.Action.NONE) {
+                boolean idle = change.action() == Change.Action.CREATE && change.state() != TargetState.RUNNING;
+                lines.add(word(change.action()) + " connector " + change.connector()
+                        + (idle ? " as " + change.state() : "") + outcome(change.outcome(), dryRun));
+                if (dryRun || (change.action() == Change.Action.UPDATE && change.outcome() == Change.Outcome.APPLIED)) {
+                    lines.addAll(settings(change.settings()));
+                }
+            }
+        }
+        if (!report.differs() && !report.failed()) {
+            lines.add("no changes");
+        }
+        return lines;
+    }
+
+    public static List<String> settings(List<Change.Setting> settings) {
+        List<String> lines = new ArrayList<>();
+        for (Change.Setting setting : settings) {
+            if (Objects.equals(setting.before(), setting.after())) {
+                lines.add("  ~ " + setting.name() + ": the secret changes");
+            } else {
+                lines.addAll(setting("  - ", setting.name(), setting.before()));
+                lines.addAll(setting("  + ", setting.name(), setting.after()));
+            }
+        }
+        return lines;
+    }
+
+    /** Formats a setting. A value with several lines is indented, and one with blanks at an end is quoted. */
+    public static List<String> setting(String prefix, String name, @Nullable String value) {
+        if (value == null) {
+            return List.of();
+        }
+        if (value.strip().contains("\n")) {
+            return Stream.concat(Stream.of(prefix + name + ":"), value.lines().map(line -> prefix + "    " + line))
+                    .toList();
+        }
+        return List.of(
+                prefix + name + ": " + (value.isEmpty() || !value.equals(value.strip()) ? "\"" + value + "\"" : value));
+    }
+
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String outcome(Change.Outcome outcome, boolean dryRun) {
+        return switch (outcome) {
+            case NOT_APPLIED -> dryRun ? "" : ": not done";
+            case APPLIED -> ": done";
+            case UNDONE -> ": undone";
+            case UNKNOWN -> ": outcome unknown, check it with millrace diff";
+        };
+    }
+}

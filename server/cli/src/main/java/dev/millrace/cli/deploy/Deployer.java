@@ -1,0 +1,91 @@
+package dev.millrace.cli.deploy;
+
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.client.RestException;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.Rollout;
+import dev.millrace.connect.rest.DeployResource;
+import dev.millrace.server.UserError;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs rollouts: on the worker if it is Millrace, and in this process if it is Kafka Connect. */
+public final class Deployer {
+    private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(30);
+    private static final long PROGRESS_INTERVAL_MS = 3_000;
+
+    private final RestClient client;
+    private final Consumer<String> progress;
+
+    public Deployer(RestClient client, Consumer<String> progress) {
+        this.client = client;
+        this.progress = progress;
+    }
+
+    public ApplyReport apply(ApplyRequest request) {
+        if (client.isMillrace()) {
+            return post("/deploy/apply", request);
+        }
+        new Connectors(client).names();
+        if (request.has(ApplyRequest.Flag.PRUNE)) {
+            client.requireMillrace("--prune");
+        }
+        return withProgress(() -> Rollout.apply(
+                new KafkaCluster(client),
+                new ApplyRequest(null, request.connectors(), request.topics(), request.flags())));
+    }
+
+    public ApplyReport delete(List<String> names, boolean dryRun) {
+        return client.isMillrace()
+                ? post("/deploy/delete", new DeployResource.Deletion(names, dryRun))
+                : withProgress(() -> Rollout.delete(new KafkaCluster(client), names, dryRun));
+    }
+
+    public ApplyReport rollback(String name, @Nullable Integer revision, boolean dryRun) {
+        client.requireMillrace("rollback");
+        return post(
+                RestClient.path("deploy", "connectors", name, "rollback"),
+                new DeployResource.Rollback(revision, dryRun));
+    }
+
+    private ApplyReport post(String path, Object body) {
+        try {
+            return withProgress(
+                    () -> RestClient.as(client.send("POST", path, body, ROLLOUT_TIMEOUT), ApplyReport.class));
+        } catch (RestException e) {
+            if (e.status() == RestException.NO_ANSWER || e.status() == 502 || e.status() == 504) {
+                throw new UserError(
+                        "the answer of " + client.url()
+                                + " is lost, and changes may have been made: millrace diff shows the remaining ones",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private ApplyReport withProgress(Supplier<ApplyReport> rollout) {
+        long startNs = System.nanoTime();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        Future<?> lines = timer.scheduleWithFixedDelay(
+                () -> progress.accept("waiting for " + client.url() + ": "
+                        + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s"),
+                PROGRESS_INTERVAL_MS,
+                PROGRESS_INTERVAL_MS,
+                TimeUnit.MILLISECONDS);
+        try {
+            return rollout.get();
+        } finally {
+            lines.cancel(false);
+            timer.shutdown();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.millrace.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.millrace.cli.TextTable;
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.client.Status;
+import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.plan.TargetState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connector in detail, without secrets.
+ *
+ * @param details the answer of {@code GET /connectors/{name}/status/details}; null on Kafka Connect
+ */
+public record Description(
+        String name,
+        TargetState target,
+        @Nullable String deployment,
+        Map<String, String> config,
+        Status status,
+        @Nullable JsonNode details) {
+
+    public static Description read(RestClient client, String name) {
+        var connectors = new Connectors(client);
+        connectors.select(List.of(name));
+        var masking = new Masking(client);
+        ConnectorSummary summary = connectors.summary(name);
+        return new Description(
+                name,
+                summary.state(),
+                summary.deployment(),
+                masking.config(name),
+                masking.status(name),
+                connectors.details(name).orElse(null));
+    }
+
+    public List<String> lines(boolean traces) {
+        List<String> lines = new ArrayList<>();
+        lines.add(name + ": " + status.type() + ", target state " + target
+                + (deployment == null ? "" : ", deployment " + deployment));
+        lines.add("");
+        config.forEach((setting, value) -> lines.addAll(ChangeText.setting("  ", setting, value)));
+        lines.add("");
+        List<String> header =
+                List.of("part", "state", "worker", "records", "per second", "failed", "lag", "last progress");
+        int columns = details == null ? 3 : header.size();
+        var table = new TextTable(header.subList(0, columns));
+        status.parts().forEach(part -> table.add(row(part).subList(0, columns)));
+        lines.addAll(table.render().lines().toList());
+        for (Status.Part part : status.parts()) {
+            List<String> notes = failures(part, traces);
+            detailsOf(part)
+                    .path("activity")
+                    .path("warnings")
+                    .forEach(warning -> notes.add("warning: " + warning.asText()));
+            if (!notes.isEmpty()) {
+                lines.add("");
+                lines.add(part.label() + ":");
+                notes.forEach(line -> lines.add("  " + line));
+            }
+        }
+        return lines;
+    }
+
+    private List<String> row(Status.Part part) {
+        JsonNode task = part.id() == null ? MissingNode.getInstance() : detailsOf(part);
+        JsonNode flow = task.path("activity").path("flow");
+        return List.of(
+                part.label(),
+                part.state(),
+                part.workerId(),
+                whole(flow.path("records")),
+                whole(flow.path("records_per_second")),
+                whole(flow.path("failed_records")),
+                whole((part.id() == null && details != null ? details : flow).path("lag")),
+                task.hasNonNull("ms_since_progress")
+                        ? TimeUnit.MILLISECONDS.toSeconds(
+                                        task.path("ms_since_progress").asLong()) + " s ago"
+                        : "");
+    }
+
+    private List<String> failures(Status.Part part, boolean traces) {
+        List<String> lines = new ArrayList<>();
+        if (part.trace() != null && status.failures().contains(part)) {
+            lines.addAll(traces ? part.trace().replace("\t", "    ").lines().toList() : List.of(part.error()));
+        }
+        JsonNode activity = detailsOf(part).path("activity");
+        String previous = "";
+        for (JsonNode failure : activity.path("failures")) {
+            String error = Status.plain(failure.path("error").asText());
+            lines.add("failed at " + time(failure.path("at")) + " on "
+                    + failure.path("worker_id").asText() + ": " + (error.equals(previous) ? "the same error" : error));
+            previous = error;
+        }
+        if (activity.hasNonNull("next_restart_at")) {
+            lines.add("next restart at " + time(activity.path("next_restart_at")));
+        }
+        if (activity.hasNonNull("blocked_since")) {
+            lines.add("blocked since " + time(activity.path("blocked_since")));
+        }
+        if (activity.path("flow").hasNonNull("last_error")) {
+            lines.add("last failed record: "
+                    + Status.plain(activity.path("flow").path("last_error").asText()));
+        }
+        return lines;
+    }
+
+    private JsonNode detailsOf(Status.Part part) {
+        JsonNode all = details == null ? MissingNode.getInstance() : details;
+        Integer id = part.id();
+        return id == null
+                ? all.path("connector")
+                : all.path("tasks")
+                        .valueStream()
+                        .filter(task -> task.path("id").asInt() == id)
+                        .findFirst()
+                        .orElse(MissingNode.getInstance());
+    }
+
+    private static String whole(JsonNode number) {
+        return number.isNumber() ? Long.toString(Math.round(number.asDouble())) : "";
+    }
+
+    private static Instant time(JsonNode ms) {
+        return Instant.ofEpochMilli(ms.asLong());
+    }
+}

@@ -1,0 +1,128 @@
+package dev.millrace.cli.deploy;
+
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.client.RestException;
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plan.TargetState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster behind Kafka Connect's API, which has no owners, history or topics. */
+final class KafkaCluster implements ConnectCluster {
+    private final RestClient client;
+    private final Connectors connectors;
+    private final Masking masking;
+
+    KafkaCluster(RestClient client) {
+        this.client = client;
+        this.connectors = new Connectors(client);
+        this.masking = new Masking(client);
+    }
+
+    @Override
+    public Optional<Deployed> connector(String name) {
+        return connectors
+                .config(name)
+                .map(config -> new Deployed(config, connectors.summary(name).state()));
+    }
+
+    @Override
+    public Map<String, Owner> owners() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, String> mask(Map<String, String> config) {
+        return masking.mask(config);
+    }
+
+    @Override
+    public List<Problem> validate(String name, Map<String, String> config) {
+        String path =
+                RestClient.path("connector-plugins", config.getOrDefault("connector.class", ""), "config", "validate");
+        try {
+            return client.send("PUT", path, config)
+                    .path("configs")
+                    .valueStream()
+                    .map(setting -> setting.path("value"))
+                    .flatMap(value -> value.path("errors")
+                            .valueStream()
+                            .map(error -> Problem.error(
+                                    name, value.path("name").asText(), masking.hide(error.asText(), config))))
+                    .toList();
+        } catch (RestException e) {
+            if (e.status() == RestException.NO_ANSWER) {
+                throw e;
+            }
+            String cause = String.valueOf(e.getMessage()).replaceFirst("(?s), available connectors are: .*", "");
+            return List.of(Problem.error(name, "connector.class", masking.hide(cause, config)));
+        }
+    }
+
+    @Override
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems) {
+        if (!topics.isEmpty()) {
+            problems.accept(Problem.error(
+                    "",
+                    "",
+                    "Kafka Connect's API can't create the pipeline's topics: create them, and pass --skip-topics"));
+        }
+        return List.of();
+    }
+
+    @Override
+    public void createTopic(ApplyRequest.Topic topic) {
+        throw new IllegalStateException("No topic is reported as missing");
+    }
+
+    @Override
+    public void create(String name, Deployed connector) {
+        Map<String, Object> body = new HashMap<>(Map.of("name", name, "config", connector.config()));
+        // Older workers refuse the field.
+        if (connector.state() != TargetState.RUNNING) {
+            body.put("initial_state", connector.state());
+        }
+        write("POST", "/connectors", body, connector.config());
+    }
+
+    @Override
+    public void update(String name, Map<String, String> config) {
+        write("PUT", RestClient.path("connectors", name, "config"), config, config);
+    }
+
+    private void write(String method, String path, Object body, Map<String, String> config) {
+        try {
+            client.send(method, path, body);
+        } catch (RestException e) {
+            throw new RestException(e.status(), masking.hide(String.valueOf(e.getMessage()), config), e);
+        }
+    }
+
+    @Override
+    public void delete(String name) {
+        client.send("DELETE", RestClient.path("connectors", name), null);
+    }
+
+    @Override
+    public boolean isRefusal(RuntimeException failure) {
+        return failure instanceof RestException refused && refused.status() / 100 == 4;
+    }
+
+    @Override
+    public void saveBefore(String name) {
+        // There is no history.
+    }
+
+    @Override
+    public void saveAfter(Change change, @Nullable String deployment) {
+        // There is no history.
+    }
+}

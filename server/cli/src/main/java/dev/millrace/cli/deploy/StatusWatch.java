@@ -1,0 +1,77 @@
+package dev.millrace.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.client.Status;
+import dev.millrace.connect.plan.TargetState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Waits until connectors have reached their target states or have failed. */
+public record StatusWatch(RestClient client, Duration timeout, Duration settle, Consumer<String> progress) {
+    private static final long POLL_MS = 100;
+    private static final long PROGRESS_INTERVAL_MS = 3_000;
+
+    /** The last status of a connector, and whether it has reached its target state. */
+    public record Observed(Status status, TargetState target, boolean reached) {
+        public List<String> lines() {
+            List<String> lines = new ArrayList<>();
+            lines.add(status.name() + ": " + status.connector().state() + ", tasks: " + status.taskStates()
+                    + (reached || !status.failures().isEmpty()
+                            ? ""
+                            : "; not confirmed as " + target + " in time: see millrace describe, or raise --wait"));
+            status.failures().forEach(part -> lines.add("    " + part.label() + ": " + part.error()));
+            return lines;
+        }
+    }
+
+    /** Returns the outcomes by name; none if the timeout is zero. */
+    public List<Observed> await(Map<String, TargetState> targets) throws InterruptedException {
+        if (timeout.isZero()) {
+            return List.of();
+        }
+        var connectors = new Connectors(client);
+        var masking = new Masking(client);
+        Map<String, Settling> waiting = new TreeMap<>();
+        targets.forEach((name, target) -> waiting.put(name, new Settling(target, settle.toMillis())));
+        Map<String, Observed> outcomes = new TreeMap<>();
+        long deadlineMs = nowMs() + timeout.plus(settle).toMillis();
+        long progressMs = nowMs() + PROGRESS_INTERVAL_MS;
+        while (true) {
+            for (String name : List.copyOf(waiting.keySet())) {
+                // In this order, the status is at least as new as the flag.
+                Boolean current = connectors
+                        .details(name)
+                        .map(details -> details.get("current"))
+                        .map(JsonNode::asBoolean)
+                        .orElse(null);
+                Status status = masking.status(name);
+                TargetState target = Objects.requireNonNull(targets.get(name));
+                boolean over = Objects.requireNonNull(waiting.get(name)).isOver(status, current, nowMs());
+                outcomes.put(name, new Observed(status, target, over && status.reached(target)));
+                if (over) {
+                    waiting.remove(name);
+                }
+            }
+            if (waiting.isEmpty() || nowMs() >= deadlineMs) {
+                return List.copyOf(outcomes.values());
+            }
+            if (nowMs() >= progressMs) {
+                progress.accept("waiting for " + String.join(", ", waiting.keySet()));
+                progressMs = nowMs() + PROGRESS_INTERVAL_MS;
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

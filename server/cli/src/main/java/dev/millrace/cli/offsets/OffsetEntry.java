@@ -1,0 +1,59 @@
+package dev.millrace.cli.offsets;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.millrace.server.UserError;
+import java.util.List;
+
+/** A partition with its offset, in the JSON of Kafka Connect (KIP-875). A null node stands for no offset. */
+public record OffsetEntry(JsonNode partition, JsonNode offset) {
+    static final String TOPIC = "kafka_topic";
+    static final String PARTITION = "kafka_partition";
+    static final String OFFSET = "kafka_offset";
+
+    static JsonNode sinkPartition(String topic, int partition) {
+        return JsonNodeFactory.instance.objectNode().put(TOPIC, topic).put(PARTITION, partition);
+    }
+
+    static JsonNode sinkOffset(long offset) {
+        return JsonNodeFactory.instance.objectNode().put(OFFSET, offset);
+    }
+
+    static OffsetEntry none(JsonNode partition) {
+        return new OffsetEntry(partition, NullNode.getInstance());
+    }
+
+    /** Reads {@code {"offsets": [...]}}. The numbers of a sink get one type, so that equal values are equal nodes. */
+    static List<OffsetEntry> in(JsonNode document, boolean sink) {
+        if (!document.path("offsets").isArray()) {
+            throw new UserError("the key \"offsets\" is missing: use the form that offsets get --output json prints");
+        }
+        return document.path("offsets")
+                .valueStream()
+                .map(entry -> of(entry, sink))
+                .toList();
+    }
+
+    private static OffsetEntry of(JsonNode entry, boolean sink) {
+        JsonNode partition = entry.path("partition");
+        JsonNode offset = entry.path("offset");
+        if (!(partition.isObject() || partition.isNull()) || !(offset.isObject() || offset.isNull())) {
+            throw new UserError(entry + " is no offset: expected {\"partition\": {...}, \"offset\": {...} or null}");
+        }
+        if (!sink) {
+            return new OffsetEntry(partition, offset);
+        }
+        if (!partition.path(TOPIC).isTextual()
+                || !partition.path(PARTITION).asText().matches("\\d{1,9}")
+                || !(offset.isNull() || offset.path(OFFSET).asText().matches("\\d{1,18}"))) {
+            throw new UserError(entry + " is no offset of a sink: expected " + TOPIC + ", and whole numbers from 0 for "
+                    + PARTITION + " and " + OFFSET);
+        }
+        return new OffsetEntry(
+                sinkPartition(
+                        partition.path(TOPIC).asText(),
+                        partition.path(PARTITION).asInt()),
+                offset.isNull() ? offset : sinkOffset(offset.path(OFFSET).asLong()));
+    }
+}

@@ -1,0 +1,2 @@
+/** Shows, changes and restores the offsets of a connector over REST. */
+package dev.millrace.cli.offsets;

@@ -1,0 +1,97 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.cli.TextTable;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.server.UserError;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/** Runs a query and returns its rows as text. JDBC drivers come from the connectors' plugin folders. */
+final class QueryView {
+
+    private static final int ROWS_MAX = 50;
+
+    /** The standard's, H2's for an empty database, PostgreSQL's. */
+    private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
+
+    private final ClassLoader drivers;
+
+    QueryView(ClassLoader drivers) {
+        this.drivers = drivers;
+    }
+
+    String render(Pipeline.View view) {
+        try (Connection connection = connect(view);
+                var statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(view.query())) {
+            var meta = rows.getMetaData();
+            List<String> header = new ArrayList<>();
+            for (int c = 1; c <= meta.getColumnCount(); c++) {
+                header.add(meta.getColumnLabel(c));
+            }
+            var table = new TextTable(header);
+            int count = 0;
+            while (rows.next() && count < ROWS_MAX) {
+                List<String> row = new ArrayList<>();
+                for (int c = 1; c <= header.size(); c++) {
+                    String value = rows.getString(c);
+                    row.add(value == null ? "" : value);
+                }
+                table.add(row);
+                count++;
+            }
+            return table.render();
+        } catch (SQLException e) {
+            if (NO_SUCH_TABLE.contains(
+                    e.getSQLState())) { // No record has reached the sink, so the table does not exist.
+                return "  nothing: no table was made\n";
+            }
+            String reason = String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
+            throw new UserError("show: '" + view.query() + "' failed on " + shown(view.url()) + ": " + reason, e);
+        }
+    }
+
+    boolean hasDriver(Pipeline.View view) {
+        try {
+            for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
+                if (driver.acceptsURL(view.url())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (SQLException e) {
+            return true; // The driver refuses the URL, which the query reports.
+        }
+    }
+
+    /** Returns the URL without its settings and user, which may contain a password. */
+    private static String shown(String url) {
+        return url.replaceFirst("[;?].*", "").replaceFirst("(//|:thin:).*@", "$1");
+    }
+
+    private Connection connect(Pipeline.View view) throws SQLException {
+        var properties = new Properties();
+        if (view.user() != null) {
+            properties.setProperty("user", view.user());
+        }
+        if (view.password() != null) {
+            properties.setProperty("password", view.password());
+        }
+        for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
+            if (driver.acceptsURL(view.url())) {
+                Connection connection = driver.connect(view.url(), properties);
+                if (connection != null) {
+                    return connection;
+                }
+            }
+        }
+        throw new UserError("show: no JDBC driver on the plugin path takes " + shown(view.url()));
+    }
+}

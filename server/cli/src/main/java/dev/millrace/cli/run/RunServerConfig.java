@@ -1,0 +1,125 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.server.config.ServerConfig;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the settings of the server that a run starts: a complete node, or a Connect worker for another cluster. */
+final class RunServerConfig {
+
+    /** Short, so that a killed and restarted run does not wait long for its former members. */
+    private static final int SESSION_TIMEOUT_MS = 6_000;
+
+    /** A client pauses this long whenever it has looked up a coordinator. Kafka's default is 100. */
+    private static final int OWN_BROKER_RETRY_BACKOFF_MS = 10;
+
+    /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
+    private static final int FINITE_FETCH_WAIT_MS = 100;
+
+    /** The run pays for both ends of each request to its own broker. The limits of buffers and whole fetches still apply. */
+    private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
+
+    private static final int OWN_BROKER_PARTITION_FETCH_BYTES = 4 * OWN_BROKER_BATCH_BYTES;
+
+    /** Each partition takes a whole batch of the heap. */
+    private static final int LARGE_BATCH_PARTITIONS_MAX = 16;
+
+    private RunServerConfig() {}
+
+    /**
+     * Returns the user's cluster, or null. The security settings among the worker's overrides are for all clients of the run,
+     * unless the worker has another address.
+     *
+     * @throws dev.millrace.server.UserError when an override would lead the settings of a file elsewhere
+     */
+    static @Nullable BrokerAccess access(RunOptions options) {
+        BrokerAccess cluster = options.cluster();
+        if (cluster == null) {
+            return null;
+        }
+        Map<String, String> overrides = ServerConfig.parseOverrides(options.overrides());
+        Map<String, String> security = ConnectorDefinition.withPrefix(ServerConfig.CONNECT_PREFIX, overrides);
+        security.keySet().removeIf(name -> !name.matches("(security|sasl|ssl)\\..*"));
+        for (String prefix : List.of("", ServerConfig.CONNECT_PREFIX)) {
+            String setting = prefix + ServerConfig.BOOTSTRAP_SERVERS;
+            String servers = overrides.getOrDefault(setting, cluster.bootstrapServers());
+            cluster.requireOwn("--override " + setting, servers);
+            if (!cluster.covers(servers)) {
+                security.clear();
+            }
+        }
+        return cluster.with(security);
+    }
+
+    /** @param untilDone whether the run ends by itself */
+    static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
+        Map<String, String> settings = new HashMap<>();
+        BrokerAccess cluster = options.cluster();
+        if (cluster == null) {
+            settings.put(ServerConfig.PROCESS_ROLES, "broker,controller,connect");
+            settings.put("log.dirs", data.resolve(DataDirectory.LOG_FOLDER).toString());
+            // Kafka waits for more members before it assigns partitions. All members of this group are in this process.
+            settings.put("group.initial.rebalance.delay.ms", "0");
+            // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.
+            settings.put("offsets.topic.num.partitions", "1");
+            settings.put("transaction.state.log.num.partitions", "1");
+            settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
+            if (hasFewPartitions(part)) {
+                settings.put("connect.producer.batch.size", Integer.toString(OWN_BROKER_BATCH_BYTES));
+                settings.put(
+                        "connect.consumer.max.partition.fetch.bytes",
+                        Integer.toString(OWN_BROKER_PARTITION_FETCH_BYTES));
+            }
+            if (untilDone) {
+                settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
+            }
+        } else {
+            settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? "schemas" : "connect");
+            settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
+            cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
+            settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
+        }
+        String group = group(part);
+        settings.put("connect.group.id", group);
+        // A run watches its tasks in this process, and ends at a failure. Its worker's id is the same after a crash.
+        settings.put("connect.group.enable", "false");
+        settings.put("connect.auto.restart.max.attempts", "0");
+        settings.put("connect.rest.advertised.host.name", "127.0.0.1");
+        settings.put("connect.rest.advertised.port", "8083");
+        String configTopic = configTopic(part);
+        Topics.requireValid("--only", configTopic); // The worker's topics then contain the names of the connectors.
+        settings.put("connect.config.storage.topic", configTopic);
+        settings.put("connect.offset.storage.topic", group + "-offsets");
+        settings.put("connect.status.storage.topic", group + "-status");
+        settings.put("connect.offset.storage.partitions", "1");
+        settings.put("connect.status.storage.partitions", "1");
+        settings.put("connect.offset.flush.interval.ms", "1000");
+        settings.put("connect.consumer.session.timeout.ms", Integer.toString(SESSION_TIMEOUT_MS));
+        settings.put("connect.consumer.heartbeat.interval.ms", Integer.toString(SESSION_TIMEOUT_MS / 3));
+        // A misspelt topic of a sink must stay missing, to be noticed.
+        settings.put("connect.consumer.allow.auto.create.topics", "false");
+        return ServerConfig.of(settings, ServerConfig.parseOverrides(options.overrides()));
+    }
+
+    private static boolean hasFewPartitions(PipelinePart part) {
+        return part.whole().topics().values().stream()
+                        .mapToLong(topic -> Objects.requireNonNullElse(topic.partitions(), 1))
+                        .sum()
+                <= LARGE_BATCH_PARTITIONS_MAX;
+    }
+
+    /** Returns the topic with the connectors' configs, unless an override names another. */
+    static String configTopic(PipelinePart part) {
+        return part.configTopic(group(part));
+    }
+
+    private static String group(PipelinePart part) {
+        return "millrace-" + part.whole().name();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.connect.worker.Clients;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.graph.JobTopics;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigTransformer;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * A sink or job of a pipeline, with the topics that it reads.
+ *
+ * @param group its consumer group
+ * @param topics the topics that it names
+ * @param global those among them that it reads without its group
+ * @param patterns those of further topics
+ * @param certain whether it reads just these topics, on the run's cluster; if not, only its group can tell
+ */
+record Subscriber(
+        String name,
+        Account.Kind kind,
+        String group,
+        Set<String> topics,
+        Set<String> global,
+        List<Pattern> patterns,
+        boolean certain) {
+
+    static Subscriber ofSink(String name, Map<String, String> config) {
+        String regex = config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "");
+        String topics = config.getOrDefault(ConnectorDefinition.TOPICS, "");
+        String group = Clients.sinkGroup(name, config);
+        if (ConfigTransformer.DEFAULT_PATTERN.matcher(regex + topics).find()) {
+            return withUnknownTopics(name, Account.Kind.SINK, group); // Only the worker resolves references.
+        }
+        return new Subscriber(
+                name,
+                Account.Kind.SINK,
+                group,
+                Set.copyOf(ConnectorDefinition.list(topics)),
+                Set.of(),
+                regex.isBlank() ? List.of() : List.of(Pattern.compile(regex)),
+                !config.containsKey(ConnectorDefinition.CONSUMER_OVERRIDE + "bootstrap.servers"));
+    }
+
+    static Subscriber ofJob(String name, String group, JobTopics topics) {
+        return new Subscriber(
+                name, Account.Kind.JOB, group, topics.inputs(), topics.global(), topics.inputPatterns(), true);
+    }
+
+    static Subscriber withUnknownTopics(String name, Account.Kind kind, String group) {
+        return new Subscriber(name, kind, group, Set.of(), Set.of(), List.of(), false);
+    }
+
+    boolean isJob() {
+        return kind == Account.Kind.JOB;
+    }
+
+    /** Returns whether its group reads the topic. */
+    boolean reads(String topic) {
+        return (topics.contains(topic) && !global.contains(topic))
+                || (!Topic.isInternal(topic)
+                        && patterns.stream()
+                                .anyMatch(pattern -> pattern.matcher(topic).matches()));
+    }
+
+    /** Returns whether it can't start: a job waits for all topics that it names. */
+    boolean isBlocked(Set<String> existing) {
+        return isJob() && !existing.containsAll(topics);
+    }
+
+    /** Returns a name for messages, such as {@code sink orders}. */
+    String label() {
+        return kind + " " + name;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.millrace.server;
+
+import dev.millrace.cli.command.Millrace;
+import dev.millrace.server.logging.StopHook;
+
+/** The entry point of {@code millrace}. */
+public final class Main {
+
+    private Main() {}
+
+    public static void main(String[] arguments) {
+        StopHook.keepLoggingOpen();
+        System.exit(Millrace.ofProcess().execute(arguments));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.millrace.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+@AnalyzeClasses(packages = "dev.millrace.cli", importOptions = ImportOption.DoNotIncludeTests.class)
+class ArchitectureTest {
+
+    @ArchTest
+    static final ArchRule packages_use_those_below_them_only = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("command")
+            .definedBy("dev.millrace.cli.command..")
+            .layer("run")
+            .definedBy("dev.millrace.cli.run..")
+            .layer("cluster")
+            .definedBy("dev.millrace.cli.cluster..")
+            .layer("offsets")
+            .definedBy("dev.millrace.cli.offsets..")
+            .layer("deploy")
+            .definedBy("dev.millrace.cli.deploy..")
+            .layer("client")
+            .definedBy("dev.millrace.cli.client..")
+            .layer("access")
+            .definedBy("dev.millrace.cli.access..")
+            .whereLayer("command")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("run")
+            .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("cluster")
+            .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("offsets")
+            .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("deploy")
+            .mayOnlyBeAccessedByLayers("command", "offsets")
+            .whereLayer("client")
+            .mayOnlyBeAccessedByLayers("command", "offsets", "deploy")
+            .whereLayer("access")
+            .mayOnlyBeAccessedByLayers("command", "run", "cluster");
+
+    @ArchTest
+    static final ArchRule only_the_commands_know_how_arguments_are_parsed = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.millrace.cli.command..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.commons.cli..");
+
+    @ArchTest
+    static final ArchRule only_commands_and_runs_know_the_process = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.millrace.cli.command..", "dev.millrace.cli.run..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.millrace.server.assembly..", "dev.millrace.server.config..", "dev.millrace.server.logging..");
+
+    @ArchTest
+    static final ArchRule the_inside_of_the_process_is_unknown = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.millrace.broker..",
+                    "dev.millrace.server.http..",
+                    "jakarta.inject..",
+                    "jakarta.enterprise..",
+                    "org.jboss..",
+                    "io.undertow..");
+}

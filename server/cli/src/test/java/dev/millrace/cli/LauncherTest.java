@@ -1,0 +1,270 @@
+package dev.millrace.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/millrace}, with a JDK and a Maven that are scripts. */
+@Tag("long")
+class LauncherTest {
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void install() throws IOException {
+        script(
+                "jdk/bin/java",
+                "exec '" + System.getProperty("java.home") + "/bin/java' -XshowSettings:properties -version");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        for (String file : List.of("millrace", "launcher/archives.sh", "launcher/build.sh", "launcher/steps.sh")) {
+            script("bin/" + file, Files.readString(Path.of("../../bin", file)));
+        }
+    }
+
+    private void script(String name, String text) throws IOException {
+        Path file = home.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text.startsWith("#!") ? text : "#!/usr/bin/env bash\n" + text + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+
+    private Process start(Map<String, String> environment, String... arguments) throws IOException {
+        var builder = new ProcessBuilder(home.resolve("bin/millrace").toString()).redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().keySet().removeIf(name -> name.startsWith("LC_") || name.equals("LANG"));
+        builder.environment().put("MILLRACE_JAVA_HOME", home.resolve("jdk").toString());
+        builder.environment().putAll(environment);
+        return builder.start();
+    }
+
+    private String launch(Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        return finish(start(environment, arguments), 0);
+    }
+
+    private static String finish(Process launcher, int status) throws IOException, InterruptedException {
+        String output = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(launcher.waitFor()).as(output).isEqualTo(status);
+        return output;
+    }
+
+    @Test
+    void file_names_have_letters_beyond_ASCII_in_every_locale() throws IOException, InterruptedException {
+        Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("program.jar"));
+        for (Map<String, String> locale : List.<Map<String, String>>of(
+                Map.of(), Map.of("LANG", "C"), Map.of("LC_ALL", "POSIX"), Map.of("LANG", "C.UTF-8"))) {
+            assertThat(launch(locale)).as(locale.toString()).contains("sun.jnu.encoding = UTF-8");
+        }
+    }
+
+    @Test
+    void builds_again_after_an_edit_during_a_build_and_after_a_removal() throws IOException, InterruptedException {
+        Files.writeString(home.resolve("pom.xml"), "<project/>");
+        Files.createDirectories(home.resolve("server/src/main"));
+        script("path/mvn", """
+                #!/usr/bin/env bash
+                mkdir -p server/target/lib
+                touch server/target/lib/program.jar
+                echo build >>builds
+                touch begun
+                while [ ! server/src/main/A.java -nt begun ] && [ "$(wc -l <builds)" = 1 ]; do
+                  echo edited >server/src/main/A.java
+                done
+                """);
+        Map<String, String> path = Map.of("PATH", home.resolve("path") + ":" + System.getenv("PATH"));
+        launch(path);
+        launch(path);
+        launch(path);
+        assertThat(home.resolve("builds")).hasContent("build\nbuild");
+        Files.delete(home.resolve("server/src/main/A.java"));
+        launch(path);
+        launch(path);
+        assertThat(home.resolve("builds")).hasContent("build\nbuild\nbuild");
+    }
+
+    @Test
+    void the_first_start_has_the_plugins_that_it_has_built() throws IOException, InterruptedException {
+        script("jdk/bin/java", "echo \"$@\"");
+        Files.writeString(home.resolve("pom.xml"), "<project/>");
+        script(
+                "path/mvn",
+                "mkdir -p server/target/lib connectors/csv/target/plugins && touch server/target/lib/program.jar");
+        assertThat(launch(Map.of("PATH", home.resolve("path") + ":" + System.getenv("PATH"))))
+                .contains("-Dmillrace.plugin.path=" + home.toRealPath().resolve("connectors/csv/target/plugins"));
+    }
+
+    /** Ends a launcher when its step has written the id of a child process to a FIFO. Returns that child. */
+    private ProcessHandle interrupt(Map<String, String> environment) throws IOException, InterruptedException {
+        Path fifo = home.resolve("child");
+        assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
+                .isZero();
+        Process launcher = start(environment);
+        ProcessHandle child;
+        try (var ids = Files.newBufferedReader(fifo)) {
+            child = ProcessHandle.of(Long.parseLong(ids.readLine())).orElseThrow();
+        }
+        launcher.toHandle().destroy();
+        finish(launcher, 128 + 15);
+        return child;
+    }
+
+    /** An ended process has no command, also before its parent has collected it. */
+    private static void awaitEnd(ProcessHandle process) {
+        await().until(() -> process.info().command().isEmpty());
+    }
+
+    @Nested
+    class in_a_build {
+
+        private Map<String, String> maven(String text) throws IOException {
+            script("jdk/bin/java", "true");
+            Files.writeString(home.resolve("pom.xml"), "<project/>");
+            script("path/mvn", "mkdir -p server/target/lib && touch server/target/lib/program.jar\n" + text);
+            return Map.of("PATH", home.resolve("path") + ":" + System.getenv("PATH"));
+        }
+
+        @Test
+        void shows_the_module_the_downloads_and_the_time() throws IOException, InterruptedException {
+            String output = launch(maven("""
+                    echo '[INFO] Building Millrace log 0.1.0-SNAPSHOT                     [2/24]'
+                    echo '[INFO] Downloaded from central: a.jar'
+                    echo '[INFO] Building jar: log.jar'
+                    """));
+
+            assertThat(output)
+                    .containsPattern("millrace: \\d+:\\d\\d module 2 of 24, Millrace log")
+                    .doesNotContain("\r", "log.jar");
+        }
+
+        @Test
+        void shows_the_errors_of_a_failure() throws IOException, InterruptedException {
+            Map<String, String> path =
+                    maven("echo '[ERROR] A.java: no symbol'; yes '[INFO] SKIPPED' | head -n 50; exit 1");
+
+            assertThat(finish(start(path), 1)).contains("[ERROR] A.java: no symbol", "the build failed");
+            assertThat(home.resolve("server/target/built")).doesNotExist();
+        }
+
+        @Test
+        void a_signal_leaves_no_process_and_no_half_written_file() throws IOException, InterruptedException {
+            ProcessHandle child = interrupt(maven("""
+                    mkdir -p log/target
+                    until [ log/target/log.jar -nt server/target/built.new ]; do echo half >log/target/log.jar; done
+                    sleep 600 &
+                    echo $! >child
+                    wait
+                    """));
+
+            awaitEnd(child);
+            assertThat(home.resolve("log/target")).isEmptyDirectory();
+            assertThat(home.resolve("server/target/lib")).doesNotExist();
+            assertThat(home.resolve("server/target/built")).doesNotExist();
+        }
+    }
+
+    @Nested
+    class with_archives {
+
+        private Path jar;
+
+        @BeforeEach
+        void installPackage() throws IOException {
+            jar = Files.createFile(Files.createDirectory(home.resolve("lib")).resolve("program.jar"));
+            java("");
+        }
+
+        /** Installs a Java that writes its arguments to the archive in a training, and else prints the archive. */
+        private void java(String inTraining) throws IOException {
+            script("jdk/bin/java", """
+                    cd '%s'
+                    for option; do
+                      case $option in
+                        -XX:ArchiveClassesAtExit=*)
+                          echo training >>trainings
+                          echo "trained by ${*: -3:2}" >"${option#*=}"
+                          %s ;;
+                        -XX:SharedArchiveFile=*) cat "${option#*=}" ;;
+                      esac
+                    done
+                    """.formatted(home, inTraining));
+        }
+
+        private int trainings() throws IOException {
+            return Files.readAllLines(home.resolve("trainings")).size();
+        }
+
+        @Test
+        void a_run_and_a_server_each_make_their_own_once() throws IOException, InterruptedException {
+            assertThat(launch(Map.of(), "run")).contains("making class archives", "trained by warm-up --pipeline");
+            assertThat(launch(Map.of(), "run")).isEqualTo("trained by warm-up --pipeline\n");
+            assertThat(trainings()).isEqualTo(1);
+            assertThat(launch(Map.of(), "server")).endsWith("trained by dev.millrace.server.Main warm-up\n");
+            assertThat(trainings()).isEqualTo(2);
+        }
+
+        @Test
+        void the_version_prepares_both() throws IOException, InterruptedException {
+            launch(Map.of(), "--version");
+
+            assertThat(launch(Map.of(), "run") + launch(Map.of(), "server")).doesNotContain("making");
+            assertThat(trainings()).isEqualTo(2);
+        }
+
+        @Test
+        void a_jar_with_another_time_gets_a_new_one_in_its_place() throws IOException, InterruptedException {
+            launch(Map.of(), "run");
+            for (String time : List.of("2001-01-01T00:00:00Z", "2037-01-01T00:00:00Z")) {
+                Files.setLastModifiedTime(jar, FileTime.from(Instant.parse(time)));
+                assertThat(launch(Map.of(), "run")).contains("making");
+                assertThat(launch(Map.of(), "run")).doesNotContain("making");
+            }
+            assertThat(home.resolve("cache").toFile().list()).hasSize(1);
+        }
+
+        @Test
+        void a_run_whose_training_fails_has_that_of_the_server() throws IOException, InterruptedException {
+            java("[[ $* != *--pipeline* ]] || exit 1");
+
+            assertThat(launch(Map.of(), "run")).contains("could not be made");
+            assertThat(launch(Map.of(), "run")).isEqualTo("trained by dev.millrace.server.Main warm-up\n");
+            assertThat(trainings()).isEqualTo(2);
+        }
+
+        @Test
+        void two_first_commands_see_only_whole_ones() throws IOException, InterruptedException {
+            java("until [ $(wc -l <trainings) = 2 ]; do :; done; echo whole >>\"${option#*=}\"");
+
+            for (Process launcher : List.of(start(Map.of(), "run"), start(Map.of(), "run"))) {
+                assertThat(finish(launcher, 0)).endsWith("\ntrained by warm-up --pipeline\nwhole\n");
+            }
+            assertThat(home.resolve("cache").toFile().list()).hasSize(1);
+        }
+
+        @Test
+        void a_signal_leaves_no_process_and_no_file() throws IOException, InterruptedException {
+            java("sleep 600 & echo $! >child; wait");
+
+            awaitEnd(interrupt(Map.of()));
+            assertThat(home.resolve("cache")).isEmptyDirectory();
+        }
+
+        @Test
+        void a_command_runs_without_one_when_the_cache_cannot_be_written() throws IOException, InterruptedException {
+            assertThat(launch(Map.of("MILLRACE_CACHE", jar + "/cache"), "run")).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.millrace.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.Role;
+import dev.millrace.server.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClusterLayoutTest {
+
+    @ParameterizedTest
+    @CsvSource({"1,1", "2,1", "3,3", "4,3", "5,5", "8,5"})
+    void writes_valid_settings_with_an_odd_number_of_voters(int nodes, int voters, @TempDir Path folder)
+            throws IOException {
+        var layout = new ClusterLayout(nodes, 41_000, null);
+        List<ServerConfig> all = new ArrayList<>();
+        for (int id : layout.ids()) {
+            all.add(ServerConfig.load(Files.writeString(folder.resolve("settings"), layout.settings(id)), List.of()));
+        }
+
+        assertThat(all)
+                .allSatisfy(MillraceServer::check)
+                .filteredOn(node -> node.has(Role.CONTROLLER))
+                .hasSize(voters);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40_998, 41_005, 65_534})
+    void refuses_ports_for_schemas_that_are_taken_or_too_high(int port) {
+        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, port)).hasMessageStartingWith("--schemas-port " + port);
+    }
+}

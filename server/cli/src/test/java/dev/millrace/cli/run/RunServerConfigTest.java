@@ -1,0 +1,50 @@
+package dev.millrace.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.pipeline.declaration.Format;
+import dev.millrace.pipeline.declaration.Pipeline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RunServerConfigTest {
+
+    private static Map<String, String> worker(boolean finite, boolean untilDone) {
+        return worker(finite, untilDone, Map.of());
+    }
+
+    private static Map<String, String> worker(boolean finite, boolean untilDone, Map<String, Pipeline.Topic> topics) {
+        var pipeline = new Pipeline(
+                "orders",
+                Path.of("/p"),
+                Map.of(),
+                finite,
+                Format.UNSET,
+                List.of(),
+                topics,
+                Map.of(),
+                Map.of(),
+                new Pipeline.Errors(false, List.of()),
+                List.of());
+        var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
+        return RunServerConfig.of(options, PipelinePart.of(pipeline, Set.of()), Path.of("/data"), untilDone)
+                .connect();
+    }
+
+    @Test
+    void enlarges_batches_only_for_few_partitions() {
+        assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(16, null, Map.of()))))
+                .containsEntry("producer.batch.size", "524288");
+        assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(17, null, Map.of()))))
+                .doesNotContainKey("producer.batch.size");
+    }
+
+    @Test
+    void shortens_fetches_in_a_run_that_ends_by_itself_whatever_the_file_says() {
+        assertThat(worker(false, true)).containsKey("consumer.fetch.max.wait.ms");
+        assertThat(worker(true, false)).doesNotContainKey("consumer.fetch.max.wait.ms");
+    }
+}

@@ -1,0 +1,71 @@
+package dev.millrace.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.pipeline.declaration.Format;
+import dev.millrace.pipeline.declaration.Pipeline;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SummaryTest {
+
+    private static final Pipeline PIPELINE = new Pipeline(
+            "orders",
+            Path.of("/p"),
+            Map.of(),
+            true,
+            Format.UNSET,
+            List.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            new Pipeline.Errors(true, List.of("bad")),
+            List.of());
+
+    private static List<String> summary(boolean through) {
+        return Summary.lines(
+                PIPELINE,
+                new RunReport(
+                        "orders",
+                        through,
+                        !through,
+                        1.25,
+                        List.of(
+                                new Account(
+                                        "files", Account.Kind.SOURCE, 1_234, 1_230, 1, 3, List.of("check the zone")),
+                                new Account("counts", Account.Kind.JOB, 5, 8, 0, 0, List.of()),
+                                new Account("total", Account.Kind.JOB, 1, 1, 0, 0, List.of()),
+                                new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of())),
+                        Map.of("bad", 3L),
+                        Map.of("no time", 2L, "too short\n\u001b[2J", 1L),
+                        List.of(),
+                        "/data",
+                        "b:9092",
+                        List.of()),
+                new QueryView(SummaryTest.class.getClassLoader())::render);
+    }
+
+    @Test
+    void says_what_came_through_and_what_was_set_aside_with_the_commonest_reasons_first() {
+        assertThat(summary(true))
+                .containsSequence(
+                        "orders is through after 1.3 s",
+                        "  files: 1,234 records read, 1,230 written, 1 filtered, 3 set aside",
+                        "      warning: check the zone",
+                        "  counts: 5 records processed, 8 written, 0 filtered, 0 set aside",
+                        "  total: 1 record processed, 1 written, 0 filtered, 0 set aside",
+                        "  table: 6 records written, 8 read, 2 filtered, 0 set aside",
+                        "  bad: 3 records set aside",
+                        "      2× no time",
+                        "      1× too short\\n\\u001b[2J",
+                        "  data in /data",
+                        "  topics on b:9092");
+    }
+
+    @Test
+    void does_not_claim_an_end_that_was_not_reached() {
+        assertThat(summary(false)).contains("orders was stopped before its end after 1.3 s");
+    }
+}

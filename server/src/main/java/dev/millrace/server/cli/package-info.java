@@ -1,2 +1,0 @@
-/** The command line, with one class per command. */
-package dev.millrace.server.cli;

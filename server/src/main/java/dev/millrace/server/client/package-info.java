@@ -1,2 +1,0 @@
-/** The command line's client for the REST API of a Connect worker. */
-package dev.millrace.server.client;

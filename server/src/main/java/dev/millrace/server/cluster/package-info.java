@@ -1,2 +1,0 @@
-/** Owns {@code millrace cluster}: the processes of a cluster on this machine, and the status and rebalancing of any cluster. */
-package dev.millrace.server.cluster;

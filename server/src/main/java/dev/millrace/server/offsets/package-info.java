@@ -1,2 +1,0 @@
-/** Shows, changes and restores the offsets of a connector over REST. */
-package dev.millrace.server.offsets;

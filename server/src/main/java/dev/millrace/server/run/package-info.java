@@ -1,2 +1,0 @@
-/** Runs a pipeline from its file to its summary: topics, connectors and jobs, progress, results. */
-package dev.millrace.server.run;
