@@ -1,7 +1,10 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The contents of a connector file, a folder of them, or a pipeline.
  *
  * @param name the {@code name:} in a pipeline file, or null
- * @param jobs the names of the pipeline's streams jobs
+ * @param pipeline null for connector files
  * @param skipped the subfolders and YAML files in a folder of connector files
  * @param errors one line for each connector file that can't be used
  */
@@ -18,8 +21,7 @@ public record Declaration(
         @Nullable String name,
         Kind kind,
         List<DeclaredConnector> connectors,
-        Map<String, Pipeline.Topic> topics,
-        List<String> jobs,
+        @Nullable Pipeline pipeline,
         List<Path> skipped,
         List<String> errors) {
 
@@ -28,6 +30,36 @@ public record Declaration(
         FILE,
         FOLDER,
         PIPELINE
+    }
+
+    public Map<String, Pipeline.Topic> topics() {
+        return pipeline == null ? Map.of() : pipeline.topics();
+    }
+
+    /** Returns the names of the pipeline's streams jobs. */
+    public List<String> jobs() {
+        return pipeline == null ? List.of() : List.copyOf(pipeline.jobs().keySet());
+    }
+
+    /** Returns the declaration of a pipeline. */
+    public static Declaration of(Pipeline pipeline) {
+        Places places = pipeline.places();
+        List<DeclaredConnector> connectors = new ArrayList<>();
+        pipeline.connectors().forEach((name, config) -> {
+            Map<String, Integer> lines = new HashMap<>();
+            config.keySet().forEach(key -> lines.put(key, places.line(List.of("connectors", name, key))));
+            connectors.add(new DeclaredConnector(
+                    name,
+                    name,
+                    config,
+                    TargetState.RUNNING,
+                    places.file(),
+                    places.line(List.of("connectors", name)),
+                    lines));
+        });
+        boolean named = places.lines().containsKey(List.of("name"));
+        return new Declaration(
+                named ? pipeline.name() : null, Kind.PIPELINE, List.copyOf(connectors), pipeline, List.of(), List.of());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,8 +68,7 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
                 errors.add(String.valueOf(e.getMessage()));
             }
         }
-        return new Declaration(
-                null, kind, List.copyOf(connectors.values()), Map.of(), List.of(), skipped, List.copyOf(errors));
+        return new Declaration(null, kind, List.copyOf(connectors.values()), null, skipped, List.copyOf(errors));
     }
 
     private Declaration pipeline(PipelineFile file) {
@@ -83,22 +81,7 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
                 builtIn.put(name, value);
             }
         }
-        Pipeline pipeline = file.resolve(declared, builtIn);
-        List<DeclaredConnector> connectors = new ArrayList<>();
-        pipeline.connectors().forEach((name, config) -> {
-            Map<String, Integer> lines = new HashMap<>();
-            config.keySet().forEach(key -> lines.put(key, file.line(List.of("connectors", name, key))));
-            connectors.add(new DeclaredConnector(
-                    name, config, TargetState.RUNNING, file.file(), file.line(List.of("connectors", name)), lines));
-        });
-        return new Declaration(
-                file.tree().hasNonNull("name") ? pipeline.name() : null,
-                Declaration.Kind.PIPELINE,
-                List.copyOf(connectors),
-                pipeline.topics(),
-                List.copyOf(pipeline.jobs().keySet()),
-                List.of(),
-                List.of());
+        return Declaration.of(file.resolve(declared, builtIn));
     }
 
     private static List<Path> entries(Path folder) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * A connector as a file declares it.
  *
+ * @param label its name in a pipeline file, and so in the output of a run
  * @param config the complete config, with {@code name}
  * @param initialState the state in which the connector is created
  * @param line the first line of the declaration
@@ -19,6 +20,7 @@ import java.util.Optional;
  */
 public record DeclaredConnector(
         String name,
+        String label,
         Map<String, String> config,
         TargetState initialState,
         Path file,
@@ -52,7 +54,7 @@ public record DeclaredConnector(
         Map<String, String> config = new LinkedHashMap<>(settings);
         config.put("name", name);
         var connector = new DeclaredConnector(
-                name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines));
+                name, name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines));
 
         if (!config.containsKey("connector.class")) {
             Optional<String> near = NearestName.of("connector.class", config.keySet());

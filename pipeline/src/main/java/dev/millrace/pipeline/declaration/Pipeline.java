@@ -33,7 +33,8 @@ public record Pipeline(
         Map<String, Map<String, String>> connectors,
         Map<String, Job> jobs,
         Errors errors,
-        List<View> show) {
+        List<View> show,
+        Places places) {
 
     /**
      * A topic to create.
@@ -57,11 +58,17 @@ public record Pipeline(
     /**
      * A streams job.
      *
-     * @param className a class with a constructor without arguments
+     * @param className a class with a constructor without arguments; null for the only job in the source
+     * @param source a Java file, a jar, or a folder of sources or classes; null for the pipeline's class path
      * @param config settings of the streams library
      * @param settings the job's own settings
      */
-    public record Job(String className, Map<String, String> config, Map<String, String> settings) {}
+    public record Job(
+            @Nullable String className,
+            @Nullable Path source,
+            int instances,
+            Map<String, String> config,
+            Map<String, String> settings) {}
 
     /**
      * The handling of failed records.

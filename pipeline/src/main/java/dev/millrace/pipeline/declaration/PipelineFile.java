@@ -42,10 +42,10 @@ public final class PipelineFile {
     private final Map<String, @Nullable String> variables;
     private final ObjectNode tree;
     private final String name;
-    private final Map<List<String>, Integer> lines;
+    private final Places places;
 
     private PipelineFile(Path file, List<Path> layoutDirectories, ObjectNode tree, Map<List<String>, Integer> lines) {
-        this.lines = lines;
+        this.places = new Places(file, lines);
         this.file = file;
         this.directory =
                 Objects.requireNonNullElse(file.toAbsolutePath().normalize().getParent(), Path.of("/"));
@@ -92,17 +92,8 @@ public final class PipelineFile {
         return tree.deepCopy();
     }
 
-    /** Returns the line of a path of keys and list indexes, or that of its nearest parent in the file. */
-    public int line(List<String> path) {
-        Integer line = lines.get(path);
-        if (line != null) {
-            return line;
-        }
-        return path.isEmpty() ? 1 : line(path.subList(0, path.size() - 1));
-    }
-
     private String at(List<String> path) {
-        return file + ":" + line(path);
+        return places.at(path.toArray(String[]::new));
     }
 
     /** Returns the name in the file, or that of its folder. */
@@ -205,7 +196,8 @@ public final class PipelineFile {
                 connectors,
                 jobs,
                 errors(bound.errors()),
-                List.copyOf(show));
+                List.copyOf(show),
+                places);
     }
 
     private static boolean holds(@Nullable String condition) {
@@ -291,15 +283,26 @@ public final class PipelineFile {
     }
 
     private Pipeline.Job job(String name, PipelineKeys.@Nullable Job job, @Nullable String registryUrl) {
-        if (job == null || job.className() == null) {
-            throw new PipelineException(at(List.of("jobs", name)) + ": jobs." + name + ": class is missing");
+        if (job == null || (job.className() == null && job.source() == null)) {
+            throw new PipelineException(at(List.of("jobs", name)) + ": jobs." + name
+                    + ": class is missing: name the job's Java file in source:, or its class in class:");
+        }
+        int instances = Objects.requireNonNullElse(job.instances(), 1);
+        if (instances < 1) {
+            throw new PipelineException(places.at("jobs", name, "instances") + ": jobs." + name + ".instances is "
+                    + instances + ": set it to 1 or more");
         }
         TopicNames.requirePart(name, file + ": jobs: '" + name + "'");
         Map<String, String> config = new HashMap<>(orEmpty(job.config()));
         if (registryUrl != null) {
             config.putIfAbsent(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
         }
-        return new Pipeline.Job(job.className(), Map.copyOf(config), Map.copyOf(orEmpty(job.settings())));
+        return new Pipeline.Job(
+                job.className(),
+                job.source() == null ? null : directory.resolve(job.source()),
+                instances,
+                Map.copyOf(config),
+                Map.copyOf(orEmpty(job.settings())));
     }
 
     private Pipeline.Errors errors(PipelineKeys.@Nullable Errors errors) {

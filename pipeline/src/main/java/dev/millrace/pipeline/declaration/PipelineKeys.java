@@ -40,6 +40,8 @@ record PipelineKeys(
 
     record Job(
             @JsonProperty("class") @Nullable String className,
+            @Nullable String source,
+            @Nullable Integer instances,
             @Nullable Map<String, String> config,
             @Nullable Map<String, String> settings) {}
 

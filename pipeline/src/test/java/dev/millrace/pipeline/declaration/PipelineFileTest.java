@@ -125,7 +125,8 @@ class PipelineFileTest {
             assertThat(pipeline.jobs())
                     .containsEntry(
                             "counts",
-                            new Pipeline.Job("a.b.Job", Map.of("num.stream.threads", "2"), Map.of("needs", "x")));
+                            new Pipeline.Job(
+                                    "a.b.Job", null, 1, Map.of("num.stream.threads", "2"), Map.of("needs", "x")));
             assertThat(pipeline.errors()).isEqualTo(new Pipeline.Errors(true, List.of("bad")));
             assertThat(pipeline.finite()).isTrue();
             assertThat(pipeline.show())

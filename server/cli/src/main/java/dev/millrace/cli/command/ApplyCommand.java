@@ -4,11 +4,10 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.Deployer;
 import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.ApplyReport;
-import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.pipeline.declaration.Declaration;
-import dev.millrace.pipeline.declaration.Pipeline;
-import java.util.List;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,13 +52,18 @@ final class ApplyCommand extends RestCommand {
     Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
         boolean dryRun = invocation.has("dry-run");
         StatusWatch watch = WaitOptions.watch(invocation, client);
-        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
-        return RolloutResult.of(send(invocation, client, declaration, dryRun), dryRun, declaration.connectors(), watch);
+        Plan plan = plan(invocation, client);
+        return RolloutResult.of(send(invocation, client, plan, dryRun), dryRun, plan.connectors(), watch);
     }
 
-    static ApplyReport send(Invocation invocation, RestClient client, Declaration declaration, boolean dryRun)
-            throws UsageException {
+    static Plan plan(Invocation invocation, RestClient client) throws UsageException {
+        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
         DeclarationArgument.requireContent(invocation, declaration);
+        return Planner.plan(declaration, job -> client.isMillrace());
+    }
+
+    static ApplyReport send(Invocation invocation, RestClient client, Plan plan, boolean dryRun) throws UsageException {
+        Declaration declaration = plan.declaration();
         if (invocation.has("prune") && declaration.kind() == Declaration.Kind.FILE) {
             throw new UsageException("--prune needs the whole deployment: name the folder instead of one file");
         }
@@ -67,17 +71,12 @@ final class ApplyCommand extends RestCommand {
         if (deployment != null && deployment.isBlank()) {
             throw new UsageException("--deployment is empty: give it a name");
         }
-        if (!declaration.jobs().isEmpty()) {
-            invocation.progress("note: workers run no jobs, so these are not deployed; start them with millrace run "
-                    + DeclarationArgument.path(invocation) + " --bootstrap-servers HOST:PORT --only "
-                    + String.join(",", declaration.jobs()));
+        if (plan.jobs().size() < declaration.jobs().size()) {
+            invocation.progress(
+                    "note: Kafka Connect's workers run no jobs, so these are not deployed; start them with millrace run "
+                            + DeclarationArgument.path(invocation) + " --bootstrap-servers HOST:PORT --only "
+                            + String.join(",", declaration.jobs()));
         }
-        List<ApplyRequest.Wanted> connectors = declaration.connectors().stream()
-                .map(connector ->
-                        new ApplyRequest.Wanted(connector.name(), connector.config(), connector.initialState()))
-                .toList();
-        List<ApplyRequest.Topic> topics =
-                invocation.has("skip-topics") ? List.of() : Pipeline.Topic.named(declaration.topics());
         Set<Flag> flags = Stream.of(Flag.values())
                 .filter(flag -> switch (flag) {
                     case DRY_RUN -> dryRun;
@@ -87,6 +86,6 @@ final class ApplyCommand extends RestCommand {
                 })
                 .collect(Collectors.toSet());
         return new Deployer(client, invocation::progress)
-                .apply(new ApplyRequest(deployment, connectors, topics, flags));
+                .apply(plan.request(deployment, !invocation.has("skip-topics"), flags));
     }
 }

@@ -2,8 +2,7 @@ package dev.millrace.cli.command;
 
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.connect.deploy.ApplyReport;
-import dev.millrace.pipeline.declaration.Declaration;
-import java.util.Map;
+import dev.millrace.pipeline.plan.Plan;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace diff}: shows the changes that {@code apply} would make. */
@@ -33,9 +32,9 @@ final class DiffCommand extends RestCommand {
 
     @Override
     Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
-        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
-        ApplyReport report = ApplyCommand.send(invocation, client, declaration, true);
-        Result result = RolloutResult.of(report, true, declaration.connectors(), WaitOptions.watch(invocation, client));
+        Plan plan = ApplyCommand.plan(invocation, client);
+        ApplyReport report = ApplyCommand.send(invocation, client, plan, true);
+        Result result = RolloutResult.of(report, true, plan.connectors(), WaitOptions.watch(invocation, client));
         return invocation.has("exit-code") && report.differs() && !report.failed()
                 ? new Result(result.json(), result.lines(), STATUS_DIFFERENT)
                 : result;

@@ -3,7 +3,9 @@ package dev.millrace.cli.command;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -34,10 +36,9 @@ final class DryRunOptions {
     }
 
     static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
-        return DeclarationArgument.read(
-                        invocation,
-                        Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
-                .connectors();
+        Declaration declaration = DeclarationArgument.read(
+                invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
+        return Planner.plan(declaration, job -> false).connectors();
     }
 
     static DryRun open(Invocation invocation) throws UsageException {

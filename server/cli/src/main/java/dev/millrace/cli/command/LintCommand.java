@@ -5,13 +5,14 @@ import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,20 +52,20 @@ final class LintCommand extends ResultCommand {
 
     @Override
     Result run(Invocation invocation) throws UsageException {
-        Declaration declaration;
+        Plan plan;
         try {
-            declaration = DeclarationArgument.reader(
+            plan = Planner.plan(DeclarationArgument.reader(
                             invocation,
                             Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
-                    .read(DeclarationArgument.path(invocation));
+                    .read(DeclarationArgument.path(invocation)));
         } catch (PipelineException e) {
             return result(0, List.of(Finding.ofFileError(String.valueOf(e.getMessage()))));
         }
+        Declaration declaration = plan.declaration();
         DeclarationArgument.requireContent(invocation, declaration);
-        Map<String, Map<String, String>> configs = new LinkedHashMap<>();
-        declaration.connectors().forEach(connector -> configs.put(connector.name(), connector.config()));
+        Map<String, Map<String, String>> configs = plan.configs();
         Stream<Finding> settings = ConnectorCheck.lint(worker(invocation), configs, invocation.has("deep")).stream()
-                .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), declaration.connectors()));
+                .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
                 configs.size(),
                 Stream.concat(declaration.errors().stream().map(Finding::ofFileError), settings)

@@ -1,5 +1,7 @@
 package dev.millrace.cli.run;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.pipeline.code.PluginClassPath;
@@ -119,7 +121,7 @@ final class JobHost {
             String name, Pipeline.Job job, BrokerAccess brokers, @Nullable String registryUrl, Path data) {
         Map<String, Object> config = config(name, job, brokers.bootstrapServers(), data);
         try {
-            Class<?> type = Class.forName(job.className(), true, classes);
+            Class<?> type = Class.forName(requireNonNull(job.className()), true, classes);
             var context = new JobContext(name, job.settings(), JobRegistry.serdeSettings(job, registryUrl));
             if (Job.class.isAssignableFrom(type)) {
                 var made = (Job) type.getConstructor().newInstance();
@@ -156,7 +158,7 @@ final class JobHost {
             throw new UserError(
                     "job " + name + ": no class " + job.className()
                             + " on the pipeline's classpath"
-                            + NearestName.of(job.className(), PluginClassPath.classNames(classes))
+                            + NearestName.of(requireNonNull(job.className()), PluginClassPath.classNames(classes))
                                     .map(near -> " (did you mean " + near + "?)")
                                     .orElse("")
                             + ": correct class: or classpath:, or build the job",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Places;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ class RunServerConfigTest {
                 Map.of(),
                 Map.of(),
                 new Pipeline.Errors(false, List.of()),
-                List.of());
+                List.of(),
+                new Places(Path.of("pipeline.yaml"), Map.of()));
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(options, PipelinePart.of(pipeline, Set.of()), Path.of("/data"), untilDone)
                 .connect();

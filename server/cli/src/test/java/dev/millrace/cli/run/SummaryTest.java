@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Places;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ class SummaryTest {
             Map.of(),
             Map.of(),
             new Pipeline.Errors(true, List.of("bad")),
-            List.of());
+            List.of(),
+            new Places(Path.of("pipeline.yaml"), Map.of()));
 
     private static List<String> summary(boolean through) {
         return Summary.lines(
