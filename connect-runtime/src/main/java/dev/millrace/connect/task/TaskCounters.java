@@ -1,8 +1,8 @@
 package dev.millrace.connect.task;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,8 @@ public final class TaskCounters {
     private volatile long lag = -1;
     private volatile int undelivered;
     private volatile boolean idle;
-    private volatile BooleanSupplier caughtUp = () -> true;
+    private final CatchUpWatch catchUp = new CatchUpWatch();
+    private volatile @Nullable Supplier<Optional<Boolean>> sourcesWord;
     private volatile Supplier<List<String>> declaredTopics = List::of;
     private volatile @Nullable String lastError;
 
@@ -98,12 +99,28 @@ public final class TaskCounters {
     }
 
     void idle(boolean nothingToDo) {
-        idle = nothingToDo && caughtUp.getAsBoolean();
+        Supplier<Optional<Boolean>> source = sourcesWord;
+        Optional<Boolean> word = nothingToDo && source != null ? source.get() : Optional.empty();
+        idle = nothingToDo && word.orElse(true);
+        if (word.orElse(false)) {
+            catchUp.onEnd();
+        }
     }
 
-    /** Adds the connector's own word to {@link #idle()}: an empty poll may only mean that its source is slow. */
-    public void idleOnlyWhen(BooleanSupplier connectorIsCaughtUp) {
-        caughtUp = connectorIsCaughtUp;
+    /** Adds a source's own word, if it has one, to {@link #idle()}: an empty poll may only mean that its system is slow. */
+    public void idleOnlyWhen(Supplier<Optional<Boolean>> isCaughtUp) {
+        sourcesWord = isCaughtUp;
+    }
+
+    public CatchUpWatch catchUp() {
+        return catchUp;
+    }
+
+    /** Lets a source without a word of its own catch up by staying idle. Call it from time to time. */
+    public void sampleIdleness(long nowMs) {
+        if (sourcesWord != null) {
+            catchUp.onSample(idle, in(), nowMs);
+        }
     }
 
     /** Sets the connector's own word for {@link #declaredTopics()}. */

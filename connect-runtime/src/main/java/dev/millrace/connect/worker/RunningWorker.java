@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.Launcher;
 import dev.millrace.connect.worker.supervision.Reconciler;
+import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.StatusPublisher;
 import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
@@ -118,7 +119,12 @@ public final class RunningWorker implements AutoCloseable {
         this.reconciler = new Reconciler(
                 storage.plan(),
                 group,
-                new Launcher(config.withPrefix(""), config.taskShutdownTimeoutMs(), host, parts, clock),
+                new Launcher(
+                        config.withPrefix(""),
+                        config.taskShutdownTimeoutMs(),
+                        host,
+                        startOrder().before(parts),
+                        clock),
                 leases,
                 publisher);
         watch.reconciler = reconciler;
@@ -230,6 +236,10 @@ public final class RunningWorker implements AutoCloseable {
 
     Plugin plugin(Map<String, String> connectorConfig) {
         return plugins.connector(connectorConfig);
+    }
+
+    public StartOrder startOrder() {
+        return new StartOrder(storage.plan(), storage.activities());
     }
 
     WorkerGroup group() {

@@ -42,8 +42,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -318,11 +318,13 @@ final class TaskFactory implements TaskThread.Parts {
     }
 
     /** Reads the metric by which a source task can tell whether it has more to read. */
-    private BooleanSupplier caughtUp(PluginMetrics ofTask) {
+    private Supplier<Optional<Boolean>> caughtUp(PluginMetrics ofTask) {
         MetricName name = ofTask.metricName("caught-up", "", new LinkedHashMap<>());
         return () -> {
             Metric metric = metrics.metric(name);
-            return metric == null || !(metric.metricValue() instanceof Number value) || value.intValue() != 0;
+            return metric != null && metric.metricValue() instanceof Number value
+                    ? Optional.of(value.intValue() != 0)
+                    : Optional.empty();
         };
     }
 

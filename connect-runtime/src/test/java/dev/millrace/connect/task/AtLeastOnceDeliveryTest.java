@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -320,7 +321,7 @@ class AtLeastOnceDeliveryTest {
 
     @Test
     void is_not_idle_while_the_connector_has_more_to_read() {
-        harness.counters.idleOnlyWhen(() -> false);
+        harness.counters.idleOnlyWhen(() -> Optional.of(false));
         step();
 
         assertThat(harness.counters.idle()).isFalse();

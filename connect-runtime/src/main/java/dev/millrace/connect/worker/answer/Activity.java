@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param blockedSince the start of a call that has not returned for some seconds
  * @param failures the latest ones, oldest first
  * @param warnings the first ones that its plugins have logged since its last start
+ * @param waitsFor the connectors that have to catch up before the task starts
+ * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
  */
 public record Activity(
         RunState state,
@@ -23,14 +25,17 @@ public record Activity(
         @JsonProperty("next_restart_at") @Nullable Long nextRestartAt,
         @JsonProperty("blocked_since") @Nullable Long blockedSince,
         List<Failure> failures,
-        List<String> warnings) {
+        List<String> warnings,
+        @JsonProperty("waits_for") List<String> waitsFor,
+        @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision) {
     public static final Activity NONE =
-            new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of());
+            new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null);
 
     private static final long RATE_AGE_MS_MAX = 10_000;
 
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
+        waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
     }
 
     /** Returns the activity as of a later time. A worker that is dead or without brokers can't withdraw its last rate. */
@@ -40,7 +45,17 @@ public record Activity(
             return this;
         }
         var still = new Flow(flow.records(), 0, flow.failedRecords(), flow.lag(), progressMs, flow.lastError());
-        return new Activity(state, configOffset, still, restarts, nextRestartAt, blockedSince, failures, warnings);
+        return new Activity(
+                state,
+                configOffset,
+                still,
+                restarts,
+                nextRestartAt,
+                blockedSince,
+                failures,
+                warnings,
+                waitsFor,
+                caughtUpRevision);
     }
 
     /**

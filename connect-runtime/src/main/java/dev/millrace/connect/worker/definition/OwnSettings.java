@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker.definition;
 
 import dev.millrace.connect.plan.RestartPolicy;
+import dev.millrace.connect.plan.StartAfter;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
@@ -11,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef;
  */
 public final class OwnSettings {
 
-    private static final ConfigDef DEFINITION = RestartPolicy.define(new ConfigDef());
+    private static final ConfigDef DEFINITION = StartAfter.define(RestartPolicy.define(new ConfigDef()));
 
     private OwnSettings() {}
 

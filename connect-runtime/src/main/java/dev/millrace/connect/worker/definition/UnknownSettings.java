@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.definition;
 
-import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plugin.NearestName;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * Finds settings of a connector that neither the runtime nor its plugins define. Kafka Connect ignores them, so they are
@@ -63,7 +61,7 @@ public final class UnknownSettings {
         this.known = new HashSet<>(defined);
         this.own = own;
         this.declaresAll = declaresAll;
-        known.addAll(RestartPolicy.define(new ConfigDef()).names());
+        known.addAll(OwnSettings.names());
     }
 
     /** Returns a remark for each unknown setting, by name. */

@@ -21,12 +21,14 @@ final class ActivityTracker {
     private @Nullable TaskCounters sampled;
     private long sampledAtMs;
     private long handled;
+    private @Nullable Long caughtUpRevision;
 
     /** @param inherited the activity that the previous owner has published */
     ActivityTracker(Activity inherited, UnaryOperator<String> hideSecrets) {
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
+        this.caughtUpRevision = inherited.caughtUpRevision();
     }
 
     void onFailure(Throwable failure, String workerId, long nowMs) {
@@ -37,8 +39,14 @@ final class ActivityTracker {
     }
 
     Activity of(Supervisor run, long nowMs) {
+        List<String> waitsFor = List.of();
         if (run.thread() instanceof TaskThread task) {
             sample(task.counters(), nowMs);
+            waitsFor = task.waitsFor();
+            task.counters().sampleIdleness(nowMs);
+            if (task.counters().catchUp().hasCaughtUp()) {
+                caughtUpRevision = task.plan().tasksRevision();
+            }
         }
         long busySinceMs = run.thread().busySinceMs();
         return new Activity(
@@ -49,7 +57,9 @@ final class ActivityTracker {
                 run.restartAtMs(),
                 nowMs - busySinceMs >= BLOCKED_MS_MIN ? busySinceMs : null,
                 List.copyOf(failures),
-                run.thread().warnings());
+                run.thread().warnings(),
+                waitsFor,
+                caughtUpRevision);
     }
 
     private void sample(TaskCounters counters, long nowMs) {

@@ -109,6 +109,11 @@ public abstract class PluginThread {
         }
     }
 
+    /** Has the activity published without delay. */
+    final void announce() {
+        onChange.run();
+    }
+
     /** Waits for a time, a condition or a stop. */
     final void rest(long durationMs, BooleanSupplier condition) throws InterruptedException {
         busySinceMs = NOT_BUSY;

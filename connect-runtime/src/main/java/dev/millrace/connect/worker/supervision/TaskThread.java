@@ -9,9 +9,11 @@ import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.RunState;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskThread.class);
     private static final long NEW_CONFIG_CHECK_MS = 1_000;
+    private static final long CATCH_UP_CHECK_MS = 20;
 
     private final Desired.Task task;
     private final Parts parts;
@@ -33,6 +36,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     private final Queue<Runnable> onAbandon = new ConcurrentLinkedQueue<>();
 
     private volatile boolean pauseWanted;
+    private volatile List<String> waitsFor = List.of();
 
     private volatile @Nullable WorkerTask workerTask;
 
@@ -136,6 +140,25 @@ public final class TaskThread extends PluginThread implements TaskClock {
         return new CancellationException("Task " + id() + " stops before its start");
     }
 
+    /**
+     * Waits until no connector is behind. The task counts as running meanwhile, since that may take hours. Task's thread only.
+     *
+     * @throws CancellationException when the task has to stop
+     */
+    void awaitOthers(Supplier<List<String>> behind) {
+        for (waitsFor = behind.get(); !waitsFor.isEmpty(); waitsFor = behind.get()) {
+            change(pauseWanted ? RunState.PAUSED : RunState.RUNNING);
+            if (!pause(CATCH_UP_CHECK_MS)) {
+                throw new CancellationException("Task " + id() + " stops before its start");
+            }
+        }
+        change(RunState.UNASSIGNED); // The start has its own time limit.
+    }
+
+    List<String> waitsFor() {
+        return waitsFor;
+    }
+
     @Override
     void runPlugin() throws InterruptedException {
         if (stopWanted()) {
@@ -151,12 +174,17 @@ public final class TaskThread extends PluginThread implements TaskClock {
             throw e;
         }
         workerTask = running;
+        boolean announced = false;
         try {
             while (!stopWanted()) {
                 boolean pause = pauseWanted;
                 long nowMs = beginStep();
                 change(pause ? RunState.PAUSED : RunState.RUNNING);
                 long waitMs = running.step(nowMs, pause);
+                if (!announced && counters.catchUp().hasCaughtUp()) {
+                    announced = true;
+                    announce();
+                }
                 if (waitMs > 0) {
                     rest(waitMs, () -> pauseWanted != pause);
                 }

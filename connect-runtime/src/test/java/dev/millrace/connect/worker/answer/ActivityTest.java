@@ -16,7 +16,9 @@ class ActivityTest {
             null,
             null,
             List.of(),
-            List.of());
+            List.of(),
+            List.of(),
+            null);
 
     @Test
     void a_recent_rate_is_shown() {

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class TaskThreadTest {
@@ -70,6 +71,25 @@ class TaskThreadTest {
         await().until(thread::isOver);
 
         assertThat(thread.failure()).isNull();
+    }
+
+    @Test
+    void counts_as_running_while_it_waits_for_others() throws InterruptedException {
+        var behind = new AtomicReference<>(List.of("customers"));
+        TaskThread thread = thread((task, waiting) -> {
+            waiting.awaitOthers(behind::get);
+            return slow;
+        });
+        thread.start(() -> null);
+        await().until(() -> thread.state() == RunState.RUNNING);
+        assertThat(thread.waitsFor()).containsExactly("customers");
+        assertThat(writing.getCount()).isOne();
+
+        behind.set(List.of());
+        writing.await();
+        thread.stop();
+        written.countDown();
+        ended.await();
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.millrace.connector.csv.source.config.Settings;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
@@ -44,7 +47,7 @@ public class CsvSourceTask extends SourceTask {
     private @Nullable CsvSourceConfig config;
     private @Nullable FileQueue queue;
     private @Nullable FileRecords current;
-    private boolean idle;
+    private volatile boolean idle;
     private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
 
@@ -69,6 +72,21 @@ public class CsvSourceTask extends SourceTask {
         }
         config = typed;
         queue = files;
+        registerMetrics();
+    }
+
+    private void registerMetrics() {
+        try {
+            PluginMetrics metrics = context.pluginMetrics();
+            if (metrics != null) {
+                metrics.addMetric(
+                        metrics.metricName(
+                                "caught-up", "1 when all files are read to their end, else 0.", new LinkedHashMap<>()),
+                        (Gauge<Integer>) (metric, nowMs) -> idle ? 1 : 0);
+            }
+        } catch (NoSuchMethodError | NoClassDefFoundError e) {
+            LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
+        }
     }
 
     @Override

@@ -60,6 +60,7 @@ class ArchitectureTest {
                     "org.apache.kafka.clients.producer",
                     "org.apache.kafka.common",
                     "org.apache.kafka.common.config..",
+                    "org.apache.kafka.common.metrics",
                     "org.apache.kafka.clients.consumer",
                     "org.apache.commons.csv..",
                     "org.slf4j..",

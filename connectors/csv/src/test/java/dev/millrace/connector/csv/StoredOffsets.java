@@ -41,7 +41,7 @@ final class StoredOffsets implements SourceTaskContext, OffsetStorageReader, Ser
 
     @Override
     public PluginMetrics pluginMetrics() {
-        throw new UnsupportedOperationException();
+        return null;
     }
 
     @Override

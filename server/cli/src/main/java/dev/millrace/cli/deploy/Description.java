@@ -103,6 +103,7 @@ public record Description(
         if (activity.hasNonNull("next_restart_at")) {
             lines.add("next restart at " + time(activity.path("next_restart_at")));
         }
+        activity.path("waits_for").forEach(other -> lines.add("starts when " + other.asText() + " has caught up"));
         if (activity.hasNonNull("blocked_since")) {
             lines.add("blocked since " + time(activity.path("blocked_since")));
         }

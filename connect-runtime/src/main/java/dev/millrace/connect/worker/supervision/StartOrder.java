@@ -1,0 +1,52 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.StartAfter;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.connect.worker.storage.PlanStore;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Starts a task when the connectors in its {@link StartAfter} have caught up, on any worker. A task has caught up for as long as its
+ * connector keeps its config, so a later restart waits for no system that is down. Any thread.
+ */
+public record StartOrder(PlanStore plan, ActivityStore activities) {
+
+    /** Returns parts that wait before they create a task. */
+    public TaskThread.Parts before(TaskThread.Parts parts) {
+        return (task, thread) -> {
+            List<String> others = StartAfter.of(task.plan().config());
+            thread.awaitOthers(() -> behind(others));
+            return parts.assemble(task, thread);
+        };
+    }
+
+    /** Returns those of the connectors that have yet to catch up. A deleted or stopped one is not among them. */
+    public List<String> behind(Collection<String> connectors) {
+        return connectors.stream().filter(this::isBehind).toList();
+    }
+
+    private boolean isBehind(String name) {
+        ConnectorPlan connector = plan.image().connector(name);
+        if (connector == null || connector.target() == TargetState.STOPPED) {
+            return false;
+        }
+        if (!connector.config().equals(connector.tasksMadeFrom())) {
+            return true;
+        }
+        if (connector.tasks().isEmpty()) {
+            // After a stop, the connector has yet to create its tasks again.
+            Activity own = activities.of(WorkId.of(name));
+            return own.state() != RunState.RUNNING || own.configOffset() < plan.lastOffset(name);
+        }
+        return !connector.tasks().stream()
+                .allMatch(task ->
+                        Objects.equals(activities.of(WorkId.of(task)).caughtUpRevision(), connector.tasksRevision()));
+    }
+}
