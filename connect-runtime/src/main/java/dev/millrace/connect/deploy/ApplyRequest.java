@@ -1,11 +1,13 @@
 package dev.millrace.connect.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,16 +35,40 @@ public record ApplyRequest(@Nullable String deployment, List<Wanted> connectors,
         /** Allows changes to the connectors of another deployment. */
         TAKE_OVER,
         /** Makes an unknown setting an error. */
-        STRICT
+        STRICT,
+        /** Deletes all other connectors of the worker, with or without an owner. */
+        REPLACE,
+        /** Skips the validation of the configs, which the caller has done. */
+        VALIDATED,
+        /** Neither reads nor writes the history, so that no further topic has the passwords. Owners and claims are ignored. */
+        NO_HISTORY;
+
+        /** Returns whether only the worker's own process may set the flag. */
+        public boolean isInternal() {
+            return this == REPLACE || this == VALIDATED || this == NO_HISTORY;
+        }
     }
 
-    /** A connector. The initial state applies only when it is created. */
-    public record Wanted(String name, Map<String, String> config, TargetState initialState) {
+    /**
+     * A connector. The initial state applies only when it is created.
+     *
+     * @param claims the topics that no other deployment may claim; {@code shop.*} stands for all with the prefix {@code shop.}
+     */
+    public record Wanted(
+            String name,
+            Map<String, String> config,
+            TargetState initialState,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims) {
+        public Wanted(String name, Map<String, String> config, TargetState initialState) {
+            this(name, config, initialState, List.of());
+        }
+
         public Wanted {
             config = new TreeMap<>(Objects.requireNonNull(config, "config is missing"));
             config.put("name", Objects.requireNonNull(name, "name is missing"));
             config.forEach((setting, value) -> Objects.requireNonNull(value, setting + " is null"));
             initialState = Objects.requireNonNullElse(initialState, TargetState.RUNNING);
+            claims = claims == null ? List.of() : List.copyOf(new TreeSet<>(claims));
         }
     }
 

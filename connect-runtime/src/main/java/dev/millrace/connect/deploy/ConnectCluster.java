@@ -4,6 +4,7 @@ import dev.millrace.connect.plan.TargetState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ public interface ConnectCluster {
      * @param drifted whether another tool has changed or recreated the connector since it was deployed
      */
     record Owner(String deployment, boolean drifted) {}
+
+    Set<String> names();
 
     Optional<Deployed> connector(String name);
 

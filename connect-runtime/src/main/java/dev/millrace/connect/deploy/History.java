@@ -11,6 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -47,6 +50,15 @@ public final class History {
         return read(CONFIG, connector, Revision.class)
                 .sorted(Comparator.comparingInt(Revision::number))
                 .toList();
+    }
+
+    /** Returns the names of the connectors with a revision, deleted ones included. */
+    public SortedSet<String> connectors() {
+        return records.keySet().stream()
+                .map(key -> key.split("-", 3))
+                .filter(parts -> parts.length == 3 && parts[0].equals(CONFIG))
+                .map(parts -> parts[2])
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public Optional<Revision> newest(String connector) {

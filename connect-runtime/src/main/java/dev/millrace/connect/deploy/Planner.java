@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,15 @@ final class Planner {
     List<Step> steps(ApplyRequest request) {
         List<Step> steps = new ArrayList<>();
         request.connectors().forEach(wanted -> steps.add(step(request, wanted)));
-        steps.addAll(deletions(PruneRules.select(request, owners, problems)));
+        steps.addAll(
+                deletions(request.has(Flag.REPLACE) ? others(request) : PruneRules.select(request, owners, problems)));
         return steps;
+    }
+
+    private List<String> others(ApplyRequest request) {
+        var others = new TreeSet<>(cluster.names());
+        request.connectors().forEach(wanted -> others.remove(wanted.name()));
+        return List.copyOf(others);
     }
 
     List<Step> deletions(List<String> names) {
@@ -76,7 +84,7 @@ final class Planner {
                     "belongs to deployment " + owner + ": pass --deployment " + owner
                             + " or --take-over, or rename the connector"));
         }
-        if (action.writesConfig()) {
+        if (action.writesConfig() && !request.has(Flag.VALIDATED)) {
             cluster.validate(name, after.config())
                     .forEach(problem -> problems.accept(problem.judged(request.has(Flag.STRICT))));
         }

@@ -53,7 +53,13 @@ public final class DeployResource {
     @POST
     @Path("/apply")
     public ApplyReport apply(@Nullable ApplyRequest body) {
-        return deployments.apply(required(body));
+        ApplyRequest request = required(body);
+        for (ApplyRequest.Flag flag : request.flags()) {
+            if (flag.isInternal()) {
+                throw RequestRefusedException.badRequest("The flag " + flag + " is for millrace run: remove it");
+            }
+        }
+        return deployments.apply(request);
     }
 
     @POST

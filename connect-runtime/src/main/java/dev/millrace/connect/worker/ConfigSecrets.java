@@ -168,7 +168,7 @@ public final class ConfigSecrets {
     }
 
     /** Logs the settings of a stored config whose secrets are readable. */
-    void warnIfReadable(Map<String, String> stored) {
+    public void warnIfReadable(Map<String, String> stored) {
         LiteralSecrets literals = literals(stored);
         List<String> readable = stored.keySet().stream()
                 .filter(setting -> !literals.in(setting, stored.get(setting)).isEmpty())

@@ -23,6 +23,7 @@ import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.connect.worker.supervision.Hold;
 import dev.millrace.connect.worker.supervision.LocalProgress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -48,6 +49,7 @@ public final class ConnectWorker implements AutoCloseable {
     private final @Nullable Plugins sharedPlugins;
     private final RestExtensions restExtensions;
     private volatile @Nullable RunningWorker running;
+    private volatile boolean held;
     private volatile boolean closed;
     private volatile Consumer<Broadcast.LogLevel> onLogLevel = level -> {};
 
@@ -78,7 +80,8 @@ public final class ConnectWorker implements AutoCloseable {
      * @throws ConnectException when the cluster is unavailable or the topics can't be used
      */
     public void start() {
-        RunningWorker started = RunningWorker.start(config, sharedPlugins, InstantSource.system());
+        RunningWorker started = RunningWorker.start(
+                config, sharedPlugins, held ? Hold.EVERYTHING : Hold.NOTHING, InstantSource.system());
         started.storage().plan().listen(broadcast -> {
             if (broadcast instanceof Broadcast.LogLevel level) {
                 onLogLevel.accept(level);
@@ -88,6 +91,16 @@ public final class ConnectWorker implements AutoCloseable {
         if (closed) {
             started.close();
         }
+    }
+
+    /** Keeps {@link #start} from starting the connectors, so that their stored configs can be replaced first. */
+    public void hold() {
+        held = true;
+    }
+
+    /** Starts the connectors of a held worker. Tasks of a replaced config never start. */
+    public void release() {
+        worker().reconciler().hold(Hold.OUTDATED_TASKS);
     }
 
     /** Stops all tasks after a last commit, within the graceful timeout, then closes the clients. Idempotent. */
@@ -241,8 +254,11 @@ public final class ConnectWorker implements AutoCloseable {
         return named;
     }
 
-    /** Returns the storage for a change. A worker outside its group must not write: Kafka Connect's workers may own the topics. */
-    private WorkerStorage writable() {
+    /**
+     * Returns the storage for a change. A worker outside its group must not write: Kafka Connect's workers may own the topics.
+     * Internal: for the runtime's other packages.
+     */
+    public WorkerStorage writable() {
         RunningWorker worker = worker();
         try {
             worker.group().requireMembership();
@@ -270,7 +286,8 @@ public final class ConnectWorker implements AutoCloseable {
         onLogLevel = listener;
     }
 
-    private void execute(PlanCommand command) {
+    /** Runs a command whose config is valid and has its stored form. Internal: for the runtime's other packages. */
+    public void execute(PlanCommand command) {
         if (writable().execute(command) instanceof Decision.Refused<?> refused) {
             throw switch (refused.reason()) {
                 case BAD_REQUEST -> RequestRefusedException.badRequest(refused.message());

@@ -9,6 +9,7 @@ import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
+import dev.millrace.connect.worker.supervision.Hold;
 import dev.millrace.connect.worker.supervision.Launcher;
 import dev.millrace.connect.worker.supervision.Reconciler;
 import dev.millrace.connect.worker.supervision.StartOrder;
@@ -136,7 +137,7 @@ public final class RunningWorker implements AutoCloseable {
     }
 
     /** @param shared plugins that the caller owns; null to discover them */
-    static RunningWorker start(WorkerConfig config, @Nullable Plugins shared, InstantSource clock) {
+    static RunningWorker start(WorkerConfig config, @Nullable Plugins shared, Hold hold, InstantSource clock) {
         List<AutoCloseable> opened = new ArrayList<>();
         try {
             Plugins registry = shared != null ? shared : open(opened, ConnectWorker.discoverPlugins(config));
@@ -158,6 +159,7 @@ public final class RunningWorker implements AutoCloseable {
             RunningWorker worker = new RunningWorker(
                     config, registry, shared == null, secrets, clients, admins, clusterId, storage, watch, clock);
             worker.publisher.start();
+            worker.reconciler.hold(hold);
             worker.reconciler.start();
             return worker;
         } catch (RuntimeException e) {

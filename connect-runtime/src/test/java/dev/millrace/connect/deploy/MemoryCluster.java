@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,11 @@ final class MemoryCluster implements ConnectCluster {
     final List<String> writes = new ArrayList<>();
     Consumer<String> beforeWrite = write -> {};
     Consumer<String> afterWrite = write -> {};
+
+    @Override
+    public Set<String> names() {
+        return connectors.keySet();
+    }
 
     @Override
     public Optional<Deployed> connector(String name) {

@@ -94,6 +94,21 @@ class RolloutTest {
         assertThat(cluster.writes).containsExactly("record a");
     }
 
+    @Test
+    void a_replacement_deletes_all_other_connectors() {
+        apply(null, List.of(wanted("free", "size", "1")));
+
+        assertThat(apply(null, List.of(NEW), Flag.REPLACE).failed()).isFalse();
+        assertThat(cluster.connectors).containsOnlyKeys("new");
+    }
+
+    @Test
+    void a_validated_request_is_not_validated_again() {
+        assertThat(apply("shop", List.of(wanted("z", "invalid", "")), Flag.VALIDATED)
+                        .failed())
+                .isFalse();
+    }
+
     @Nested
     class Pruning {
         @Test

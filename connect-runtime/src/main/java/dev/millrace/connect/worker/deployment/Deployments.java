@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
 import dev.millrace.connect.deploy.ConnectorHistory;
 import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.deploy.History;
 import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.deploy.Revision;
 import dev.millrace.connect.deploy.Rollout;
@@ -24,6 +25,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +48,9 @@ public final class Deployments {
     }
 
     public ApplyReport apply(ApplyRequest request) {
-        return request.has(ApplyRequest.Flag.DRY_RUN)
-                ? Rollout.apply(cluster(), request)
-                : inTurn(cluster -> Rollout.apply(cluster, request));
+        boolean withHistory = !request.has(ApplyRequest.Flag.NO_HISTORY);
+        Supplier<ApplyReport> rollout = () -> Rollout.apply(new WorkerCluster(worker, clock, withHistory), request);
+        return request.has(ApplyRequest.Flag.DRY_RUN) ? rollout.get() : inTurn(rollout);
     }
 
     public ApplyReport delete(List<String> names, boolean dryRun) {
@@ -93,6 +97,19 @@ public final class Deployments {
         return all;
     }
 
+    /** Returns the values that a setting has in the present configs, and in all revisions that a rollback can restore. */
+    public Set<String> valuesOf(String setting) {
+        WorkerCluster cluster = cluster();
+        History history = cluster.history();
+        return Stream.concat(
+                        cluster.plans().values().stream().map(ConnectorPlan::config),
+                        history.connectors().stream()
+                                .flatMap(name -> history.revisions(name).stream())
+                                .map(Revision::config))
+                .flatMap(config -> Stream.ofNullable(config.get(setting)))
+                .collect(Collectors.toSet());
+    }
+
     public ConnectorHistory history(String name) {
         WorkerCluster cluster = cluster();
         List<ConnectorHistory.Entry> entries = new ArrayList<>();
@@ -126,10 +143,14 @@ public final class Deployments {
     }
 
     private WorkerCluster cluster() {
-        return new WorkerCluster(worker, clock);
+        return new WorkerCluster(worker, clock, true);
     }
 
     private <T> T inTurn(Function<WorkerCluster, T> change) {
+        return inTurn(() -> change.apply(cluster()));
+    }
+
+    private <T> T inTurn(Supplier<T> change) {
         try {
             if (!turn.tryLock(TURN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw RequestRefusedException.conflict("another deployment is running on this worker: try again later");
@@ -139,7 +160,7 @@ public final class Deployments {
             throw new ConnectException("Interrupted before the deployment began", e);
         }
         try {
-            return change.apply(cluster());
+            return change.get();
         } finally {
             turn.unlock();
         }

@@ -7,6 +7,7 @@ import dev.millrace.connect.deploy.History;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Revision;
 import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +33,18 @@ final class WorkerCluster implements ConnectCluster {
     private final ConfigSecrets secrets;
     private final InstantSource clock;
     private final HistoryTopic topic;
+    private final boolean withHistory;
     private final History history;
     private final DeclaredTopics topics;
 
-    WorkerCluster(ConnectWorker worker, InstantSource clock) {
+    WorkerCluster(ConnectWorker worker, InstantSource clock, boolean withHistory) {
+        this.withHistory = withHistory;
         this.worker = worker;
         this.clock = clock;
         this.secrets = ConfigSecrets.of(worker);
         this.topics = new DeclaredTopics(worker.worker().admin());
         this.topic = new HistoryTopic(worker);
-        this.history = new History(topic.read(), topic::write);
+        this.history = new History(withHistory ? topic.read() : Map.of(), topic::write);
         // Another worker may have served the previous request.
         worker.worker()
                 .storage()
@@ -69,6 +73,11 @@ final class WorkerCluster implements ConnectCluster {
     @Override
     public Map<String, String> mask(Map<String, String> config) {
         return secrets.masked(config);
+    }
+
+    @Override
+    public Set<String> names() {
+        return plans().keySet();
     }
 
     @Override
@@ -126,12 +135,16 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public void create(String name, Deployed connector) {
-        worker.create(name, connector.config(), connector.state());
+        Map<String, String> stored = secrets.toStore(connector.config());
+        worker.execute(new PlanCommand.CreateConnector(name, stored, connector.state()));
+        secrets.warnIfReadable(stored);
     }
 
     @Override
     public void update(String name, Map<String, String> config) {
-        worker.put(name, config);
+        Map<String, String> stored = secrets.toStore(config);
+        worker.execute(new PlanCommand.PutConnector(name, stored));
+        secrets.warnIfReadable(stored);
     }
 
     @Override
@@ -146,6 +159,9 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public void saveBefore(String name) {
+        if (!withHistory) {
+            return;
+        }
         topic.ensure();
         ConnectorPlan plan = plans().get(name);
         Optional<Revision> last = lastRevision(name);
@@ -162,6 +178,9 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public void saveAfter(Change change, @Nullable String deployment) {
+        if (!withHistory) {
+            return;
+        }
         String name = change.connector();
         Map<String, String> stored = change.action() == Change.Action.DELETE
                 ? history.newest(name).orElseThrow().config()

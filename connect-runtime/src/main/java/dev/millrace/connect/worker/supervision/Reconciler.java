@@ -49,6 +49,7 @@ public final class Reconciler {
     private final Thread thread = new Thread(this::run, "connect-reconciler");
     private volatile boolean changed;
     private volatile boolean stopping;
+    private volatile Hold hold = Hold.NOTHING;
 
     public Reconciler(
             PlanStore plan, WorkerGroup group, Launcher launcher, ConfigLeases leases, StatusListener statuses) {
@@ -64,6 +65,12 @@ public final class Reconciler {
     public void start() {
         group.start(plan.image(), this::wake);
         thread.start();
+    }
+
+    /** Keeps a part of the work from running. Any thread. */
+    public void hold(Hold wanted) {
+        hold = wanted;
+        wake();
     }
 
     /** Requests another pass. Any thread. */
@@ -157,8 +164,9 @@ public final class Reconciler {
                         new RunningConnector(connector.plan().configRevision(), connector.target(), run.isLeaving()));
             }
         });
+        Hold held = hold; // Read first: a release follows the changes of the plan that it waits for.
         PlanImage image = plan.image();
-        Set<Work> runnable = stopping ? Set.of() : group.claim(image, running);
+        Set<Work> runnable = stopping ? Set.of() : held.passing(group.claim(image, running), image);
         return Reconciliation.between(Desired.of(image, Desired.Placement.of(runnable)), connectors, tasks);
     }
 

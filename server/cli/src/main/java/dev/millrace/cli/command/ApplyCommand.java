@@ -83,6 +83,7 @@ final class ApplyCommand extends RestCommand {
                     case PRUNE -> invocation.has("prune");
                     case TAKE_OVER -> invocation.has("take-over");
                     case STRICT -> declaration.kind() == Declaration.Kind.PIPELINE;
+                    case REPLACE, VALIDATED, NO_HISTORY -> false;
                 })
                 .collect(Collectors.toSet());
         return new Deployer(client, invocation::progress)

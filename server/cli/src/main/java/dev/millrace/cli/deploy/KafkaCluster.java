@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ final class KafkaCluster implements ConnectCluster {
         this.client = client;
         this.connectors = new Connectors(client);
         this.masking = new Masking(client);
+    }
+
+    @Override
+    public Set<String> names() {
+        return Set.copyOf(connectors.names());
     }
 
     @Override

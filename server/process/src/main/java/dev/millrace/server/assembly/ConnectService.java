@@ -39,6 +39,7 @@ class ConnectService {
     private @Nullable HttpListener listener;
     private @Nullable String schemaRegistryUrl;
     private @Nullable Plugins sharedPlugins;
+    private boolean held;
     private boolean started;
     private volatile boolean stopped;
 
@@ -59,6 +60,11 @@ class ConnectService {
         sharedPlugins = plugins;
     }
 
+    /** Has the worker start without its connectors. Called before the start. */
+    void hold() {
+        held = true;
+    }
+
     void start(@Observes @Priority(Starting.CONNECT) Starting starting) {
         if (!settings.has(Role.CONNECT)) {
             return;
@@ -70,6 +76,9 @@ class ConnectService {
         connect.put(WorkerConfig.SCHEMA_REGISTRY_URL, requireNonNull(schemaRegistryUrl));
         WorkerConfig workerConfig = WorkerConfig.of(connect);
         worker = new ConnectWorker(workerConfig, sharedPlugins);
+        if (held) {
+            worker.hold();
+        }
         if (mayHavePeers() || broker.hasTopic(workerConfig.configTopic().name())) {
             var resume = new Thread(this::resume, "connect-resume");
             resume.setDaemon(true);

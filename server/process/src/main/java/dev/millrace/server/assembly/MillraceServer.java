@@ -64,6 +64,11 @@ public final class MillraceServer implements AutoCloseable {
         return new MillraceServer(settings, container);
     }
 
+    /** Keeps the stored connectors of an assembled server from starting until {@link ConnectWorker#release}. */
+    public void holdConnectors() {
+        container.select(ConnectService.class).get().hold();
+    }
+
     /**
      * Starts the parts of an assembled server. If one fails, the server is closed.
      *
