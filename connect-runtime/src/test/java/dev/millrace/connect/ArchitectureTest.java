@@ -52,7 +52,7 @@ class ArchitectureTest {
             .layer("worker")
             .definedBy(
                     "dev.millrace.connect.worker",
-                    "dev.millrace.connect.worker.[deadletter|deployment|preview|supervision|client|definition]")
+                    "dev.millrace.connect.worker.[code|deadletter|deployment|preview|supervision|client|definition]")
             .layer("storage")
             .definedBy("dev.millrace.connect.worker.storage..")
             .layer("answer")

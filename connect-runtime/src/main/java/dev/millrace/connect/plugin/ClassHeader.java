@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param parent null for java.lang.Object and module descriptors
  */
-record ClassHeader(String name, int access, @Nullable String parent, List<String> interfaces) {
+public record ClassHeader(String name, int access, @Nullable String parent, List<String> interfaces) {
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int UTF8 = 1;
@@ -31,7 +31,7 @@ record ClassHeader(String name, int access, @Nullable String parent, List<String
      *
      * @throws IOException also if it is no class file
      */
-    static ClassHeader read(InputStream classFile) throws IOException {
+    public static ClassHeader read(InputStream classFile) throws IOException {
         try {
             return parse(classFile);
         } catch (IndexOutOfBoundsException e) {

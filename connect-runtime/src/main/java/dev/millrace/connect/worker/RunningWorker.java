@@ -4,6 +4,7 @@ import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.worker.code.CodeStore;
 import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
@@ -63,6 +64,7 @@ public final class RunningWorker implements AutoCloseable {
     private final Reconciler reconciler;
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
+    private volatile @Nullable CodeStore code;
 
     /** The admin clients for the worker's own topics and for connectors. They are one, unless {@code admin.*} is set. */
     private record Admins(Admin storage, Admin connectors) {}
@@ -212,6 +214,16 @@ public final class RunningWorker implements AutoCloseable {
         return storage;
     }
 
+    /** Returns the code of jobs. The first call creates the store. */
+    public synchronized CodeStore code() {
+        CodeStore store = code;
+        if (store == null) {
+            store = CodeSetup.open(config, clients, admins.storage(), storage);
+            code = store;
+        }
+        return store;
+    }
+
     Plugins pluginRegistry() {
         return registry;
     }
@@ -288,6 +300,10 @@ public final class RunningWorker implements AutoCloseable {
         committer.close();
         publisher.close();
         group.close();
+        CodeStore store = code;
+        if (store != null) {
+            store.close();
+        }
         storage.close();
         Stream.of(admins.connectors(), admins.storage()).distinct().forEach(admin -> admin.close(CLOSE));
         metrics.close();

@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.RestartPolicy;
+import dev.millrace.connect.worker.code.CodePolicy;
 import dev.millrace.connect.worker.group.GroupSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -202,6 +203,13 @@ public final class WorkerConfig {
                     Importance.LOW,
                     "Config providers for `${…}` references (KIP-297), separated by commas.")
             .define(
+                    CodePolicy.SETTING,
+                    ConfigDef.Type.STRING,
+                    "auto",
+                    ConfigDef.CaseInsensitiveValidString.in("auto", "always", "never"),
+                    Importance.HIGH,
+                    "Whether the worker runs deployed code of jobs: `always`, `never`, or `auto` for only while its listeners and all brokers are on loopback.")
+            .define(
                     "rest.advertised.host.name",
                     ConfigDef.Type.STRING,
                     null,
@@ -223,11 +231,13 @@ public final class WorkerConfig {
     private static final Set<String> OWN_CLIENT_KEYS = Set.of(GROUP_ID, "client.id", "transactional.id");
 
     private final AbstractConfig parsed;
+    private final List<String> listeners;
     private final GroupSettings group;
     private final RequestSettings requests;
     private final ClientLayers layers = new ClientLayers();
 
-    private WorkerConfig(AbstractConfig parsed) {
+    private WorkerConfig(AbstractConfig parsed, List<String> listeners) {
+        this.listeners = listeners;
         this.parsed = parsed;
         this.group = GroupSettings.of(parsed);
         this.requests = RequestSettings.of(parsed);
@@ -251,7 +261,13 @@ public final class WorkerConfig {
     /** Reads settings without references. */
     static WorkerConfig withoutReferences(Map<String, String> settings) {
         // Kafka's own lookup of config providers uses the class path only, so it gets none.
-        return new WorkerConfig(new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false));
+        return new WorkerConfig(
+                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), List.of());
+    }
+
+    /** Returns these settings for a process that listens at these addresses, each {@code HOST:PORT} or a URL without a path. */
+    public WorkerConfig withListeners(List<String> addresses) {
+        return new WorkerConfig(parsed, List.copyOf(addresses));
     }
 
     /** A topic that stores the worker's state. */
@@ -266,6 +282,18 @@ public final class WorkerConfig {
          */
         PREPARING,
         ENABLED
+    }
+
+    List<String> listeners() {
+        return listeners;
+    }
+
+    List<String> bootstrapServers() {
+        return parsed.getList(BOOTSTRAP_SERVERS);
+    }
+
+    CodePolicy codePolicy() {
+        return CodePolicy.valueOf(parsed.getString(CodePolicy.SETTING).toUpperCase(Locale.ROOT));
     }
 
     public String groupId() {
@@ -300,6 +328,11 @@ public final class WorkerConfig {
     /** Has one partition, so that configs are read in the order of writing. */
     public StorageTopic configTopic() {
         return storageTopic("config.storage.", 1);
+    }
+
+    /** Returns the name of the topic with the revisions of deployed configs. */
+    public String historyTopic() {
+        return configTopic().name() + "-history";
     }
 
     public StorageTopic offsetTopic() {

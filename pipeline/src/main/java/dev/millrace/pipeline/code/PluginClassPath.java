@@ -3,7 +3,6 @@ package dev.millrace.pipeline.code;
 import dev.millrace.pipeline.PipelineException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -25,7 +24,7 @@ public final class PluginClassPath {
      * @throws PipelineException when an entry does not exist
      */
     public static URLClassLoader loader(List<Path> entries) {
-        List<URL> urls = new ArrayList<>();
+        List<Path> paths = new ArrayList<>();
         for (Path entry : entries) {
             if (!Files.exists(entry)) {
                 throw new PipelineException("classpath: " + entry + " is not there: build it, or correct the entry");
@@ -34,29 +33,16 @@ public final class PluginClassPath {
                 if (Files.isDirectory(entry)) {
                     try (var jars = Files.newDirectoryStream(entry, "*.jar")) {
                         for (Path jar : jars) {
-                            urls.add(url(jar));
+                            paths.add(jar);
                         }
                     }
                 }
-                urls.add(url(entry));
+                paths.add(entry);
             } catch (IOException e) {
                 throw new PipelineException("classpath: " + entry + " can't be read: " + e.getMessage(), e);
             }
         }
-        return loader(urls.toArray(URL[]::new));
-    }
-
-    private static URLClassLoader loader(URL[] urls) {
-        ClassLoader server = PluginClassPath.class.getClassLoader();
-        var plain = new URLClassLoader(urls, server);
-        if (plain.findResource(OwnAvroClassLoader.AVRO_CLASS_FILE) == null) {
-            return plain;
-        }
-        try (plain) {
-            return new OwnAvroClassLoader(urls, server);
-        } catch (IOException e) {
-            throw new PipelineException("classpath: " + e.getMessage(), e);
-        }
+        return JobClassLoader.of(paths);
     }
 
     /** Returns one loader for all jars on a plugin path. */
@@ -100,9 +86,5 @@ public final class PluginClassPath {
         try (var jar = new JarFile(entry.toFile())) {
             return jar.stream().map(ZipEntry::getName).toList();
         }
-    }
-
-    private static URL url(Path path) throws MalformedURLException {
-        return path.toUri().toURL();
     }
 }

@@ -1,6 +1,9 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.connect.worker.storage.StorageLog;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -17,6 +20,23 @@ public final class TopicScan {
     private static final int EMPTY_POLLS_MAX = 300;
 
     private TopicScan() {}
+
+    /** Returns the partitions of a topic, or none if it is missing. */
+    public static List<TopicPartition> partitions(Consumer<byte[], byte[]> consumer, String topic) {
+        return consumer.partitionsFor(topic, StorageLog.TIMEOUT).stream()
+                .map(partition -> new TopicPartition(topic, partition.partition()))
+                .toList();
+    }
+
+    /** Returns the newest value of each key of a compacted topic, without the removed keys. */
+    public static Map<String, byte[]> newestValues(Consumer<byte[], byte[]> consumer, List<TopicPartition> partitions) {
+        Map<String, byte[]> values = new HashMap<>();
+        read(consumer, partitions, record -> {
+            values.compute(new String(record.key(), StandardCharsets.UTF_8), (key, old) -> record.value());
+            return true;
+        });
+        return values;
+    }
 
     /** Passes records to {@code wantsMore} until it returns false. Records written meanwhile are left out. */
     public static void read(

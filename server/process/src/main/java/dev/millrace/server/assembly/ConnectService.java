@@ -8,6 +8,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.server.config.HttpListener;
+import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import jakarta.annotation.Priority;
@@ -15,9 +16,11 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +77,7 @@ class ConnectService {
         connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
         connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
         connect.put(WorkerConfig.SCHEMA_REGISTRY_URL, requireNonNull(schemaRegistryUrl));
-        WorkerConfig workerConfig = WorkerConfig.of(connect);
+        WorkerConfig workerConfig = WorkerConfig.of(connect).withListeners(listeners(bound));
         worker = new ConnectWorker(workerConfig, sharedPlugins);
         if (held) {
             worker.hold();
@@ -84,6 +87,20 @@ class ConnectService {
             resume.setDaemon(true);
             resume.start();
         }
+    }
+
+    /** Returns the configured addresses of this process. The broker's default is on loopback. */
+    private List<String> listeners(HttpListener rest) {
+        Stream<String> http = Stream.concat(
+                        Stream.of(rest),
+                        Stream.ofNullable(RegistrySettings.of(settings).listener()))
+                .map(each -> "http://" + each.host() + ":" + each.port());
+        Stream<String> kafka = Stream.of("listeners", "advertised.listeners")
+                .filter(key -> settings.has(Role.BROKER) || settings.has(Role.CONTROLLER))
+                .flatMap(
+                        key -> Stream.of(settings.broker().getOrDefault(key, "").split(",")))
+                .filter(address -> !address.isBlank());
+        return Stream.concat(http, kafka).toList();
     }
 
     private boolean mayHavePeers() {

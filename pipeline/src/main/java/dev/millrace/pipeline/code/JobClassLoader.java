@@ -1,0 +1,43 @@
+package dev.millrace.pipeline.code;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Creates the class loaders of jobs. The program's classes come first, except for a job's own Avro. Stateless. */
+public final class JobClassLoader {
+
+    private JobClassLoader() {}
+
+    /** Returns a loader for jars and folders of classes. The caller closes it. */
+    public static URLClassLoader of(List<Path> classPath) {
+        ClassLoader program = JobClassLoader.class.getClassLoader();
+        return hasOwnAvro(classPath)
+                ? new OwnAvroClassLoader(urls(classPath), program)
+                : new URLClassLoader(urls(classPath), program);
+    }
+
+    static boolean hasOwnAvro(List<Path> classPath) {
+        try (var own = new URLClassLoader(urls(classPath), null)) {
+            return own.findResource(OwnAvroClassLoader.AVRO_CLASS_FILE) != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static URL[] urls(List<Path> classPath) {
+        URL[] urls = new URL[classPath.size()];
+        for (int i = 0; i < urls.length; i++) {
+            try {
+                urls[i] = classPath.get(i).toUri().toURL();
+            } catch (MalformedURLException e) {
+                throw new IllegalArgumentException("No local file: " + classPath.get(i), e);
+            }
+        }
+        return urls;
+    }
+}
