@@ -17,5 +17,6 @@
   <modules>
     <module>process</module>
     <module>cli</module>
+    <module>resolver</module>
   </modules>
 </project>

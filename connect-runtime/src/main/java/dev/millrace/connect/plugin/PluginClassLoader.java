@@ -34,6 +34,11 @@ final class PluginClassLoader extends ExitGuardClassLoader {
         return location;
     }
 
+    /** Adds archives behind the location's own. */
+    void append(List<URL> archives) {
+        archives.forEach(this::addURL);
+    }
+
     /** Returns a loader of the same classes that lists only this location's resources, without a search of the class path. */
     ClassLoader withOwnResources() {
         return new ClassLoader(this) {

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -50,6 +52,7 @@ record PluginLocation(Path path, List<Path> parts) {
                 } else {
                     list(path).stream()
                             .filter(child -> Files.isDirectory(child) || isArchive(child))
+                            .filter(child -> !PluginFolders.isUnfinished(child))
                             .forEach(locations::add);
                 }
             } catch (IOException e) {
@@ -58,6 +61,13 @@ record PluginLocation(Path path, List<Path> parts) {
             }
         }
         return locations;
+    }
+
+    /** Moves the folders of JDBC drivers to the front, since other locations get their archives. */
+    static List<Path> driversFirst(Collection<Path> locations) {
+        List<Path> ordered = new ArrayList<>(locations);
+        ordered.sort(Comparator.comparing(location -> !location.endsWith(PluginFolders.DRIVERS)));
+        return ordered;
     }
 
     /**

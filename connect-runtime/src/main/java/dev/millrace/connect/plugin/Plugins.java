@@ -41,11 +41,12 @@ public final class Plugins implements Closeable {
     /** The JDK's iterator of services may fail in the same way for ever. */
     private static final int SERVICE_ERRORS_MAX = 100;
 
-    /** The system property with the folders of the bundled plugins, separated by commas. */
+    /** The system property with the folders that need no setting: of the bundled and the installed plugins, separated by commas. */
     private static final String BUNDLED = "millrace.plugin.path";
 
     private final List<String> pluginPath;
     private final List<Path> bundled = new ArrayList<>();
+    private final List<Path> drivers = new ArrayList<>();
     private final ClassLoader parent;
     private final KafkaRuntime kafkaRuntime;
     private final List<PluginClassLoader> loaders = new ArrayList<>();
@@ -96,7 +97,7 @@ public final class Plugins implements Closeable {
         // Of two copies with one version the later wins: a user's copy may have further drivers.
         Set<Path> locations = new LinkedHashSet<>(plugins.bundled);
         locations.addAll(PluginLocation.on(pluginPath));
-        for (Path path : locations) {
+        for (Path path : PluginLocation.driversFirst(locations)) {
             try {
                 plugins.addLocation(PluginLocation.of(path), mode);
             } catch (ConfigException e) {
@@ -111,11 +112,18 @@ public final class Plugins implements Closeable {
     }
 
     private void addLocation(PluginLocation location, String mode) {
+        if (location.path().endsWith(PluginFolders.DRIVERS)) {
+            drivers.addAll(location.parts());
+            return;
+        }
         PluginClassLoader loader = new PluginClassLoader(location.path(), location.urls(), parent, kafkaRuntime);
         loaders.add(loader);
         Set<String> services = mode.equals("only_scan") ? Set.of() : addServices(loader);
         if (!mode.equals("service_load") && (services.isEmpty() || !location.declaresAllServices())) {
             addFound(location, loader, services, mode);
+        }
+        if (!drivers.isEmpty() && loader.findResource(PluginFolders.DRIVER_SERVICES) != null) {
+            loader.append(new PluginLocation(location.path(), drivers).urls());
         }
     }
 
@@ -219,13 +227,29 @@ public final class Plugins implements Closeable {
 
     /**
      * Orders the plugins that share an alias. No folder changes the meaning of a name on the class path, and a name in a
-     * config that was moved from Kafka Connect keeps meaning the plugin that was moved with it.
+     * config that was moved from Kafka Connect keeps meaning the plugin that was moved with it. An installed
+     * plugin takes no name from a bundled one.
      */
     private int aliasRank(Plugin plugin) {
         if (!plugin.isIsolated()) {
             return 0;
         }
-        return bundled.contains(Path.of(plugin.location())) ? 2 : 1;
+        if (isBundled(plugin)) {
+            return 2;
+        }
+        return bundled.contains(Path.of(plugin.location())) ? 3 : 1;
+    }
+
+    /** Returns whether a plugin in a folder comes with Millrace. */
+    public boolean isBundled(Plugin plugin) {
+        Path location = Path.of(plugin.location());
+        return bundled.contains(location)
+                && String.valueOf(location.getFileName()).startsWith(PluginFolders.BUNDLED);
+    }
+
+    /** Returns the archives in the {@link PluginFolders#DRIVERS folders of JDBC drivers}. */
+    public List<Path> drivers() {
+        return List.copyOf(drivers);
     }
 
     /** Stand-ins have no aliases, so they change the meaning of no short name. */
@@ -322,7 +346,7 @@ public final class Plugins implements Closeable {
         String hint = near.map(meant -> "; did you mean \"" + meant + "\"?")
                 .orElse(
                         qualified || known.isEmpty()
-                                ? "; add its jars to one of these folders"
+                                ? "; install it with millrace plugin install, or add its jars to one of these folders"
                                 : "; there are: " + String.join(", ", classNames));
         return "No " + titles + " is called \"" + name + "\"" + (setting.isEmpty() ? "" : " (setting " + setting + ")")
                 + ": looked on the class path and in plugin.path " + pluginPath + hint;

@@ -35,7 +35,8 @@ public final class Millrace {
                             new ClusterRebalanceCommand(),
                             new ClusterRemoveCommand()),
                     DeployCommands.all(),
-                    RecordCommands.all())
+                    RecordCommands.all(),
+                    StarterCommands.all())
             .flatMap(List::stream)
             .toList();
     private final PrintWriter out;

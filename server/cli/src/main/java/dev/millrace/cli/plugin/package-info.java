@@ -1,0 +1,2 @@
+/** Installs plugins from Maven repositories, and lists them. */
+package dev.millrace.cli.plugin;
