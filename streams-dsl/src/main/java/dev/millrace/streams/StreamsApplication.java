@@ -2,9 +2,11 @@ package dev.millrace.streams;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.disk.LocalState;
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.InternalTopics;
+import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.DslFrontEnd;
@@ -14,12 +16,14 @@ import dev.millrace.streams.runtime.InputProgress;
 import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.ThreadStatus;
+import dev.millrace.streams.runtime.TopicSetup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -102,6 +106,15 @@ public final class StreamsApplication implements AutoCloseable {
     }
 
     /**
+     * Has the stores take their memory from a budget that other applications in this process use too, in place of {@code
+     * state.memory.max.bytes}. Call it before {@link #start}.
+     */
+    public void shareMemory(MemoryBudget budget) {
+        requireNotStarted();
+        supervisor.sharedMemory = budget;
+    }
+
+    /**
      * Starts the application and returns at once. The state shows the progress.
      *
      * @throws StreamsException if the topology has stores and the state directory can't be used
@@ -165,6 +178,17 @@ public final class StreamsApplication implements AutoCloseable {
     /** Returns the engine once it is started, for other front ends. */
     public Optional<Engine> engine() {
         return Optional.ofNullable(supervisor.engine);
+    }
+
+    /** Returns the topics of the topology, with the internal ones. */
+    public TopicLayout topics() {
+        return supervisor.frontEnd.topics();
+    }
+
+    /** Returns the input topics that do not exist, while the start waits for them. */
+    public Set<String> missingInputTopics() {
+        TopicSetup setup = supervisor.topicSetup;
+        return setup == null ? Set.of() : setup.missingInputs();
     }
 
     public StreamsMetrics metrics() {
@@ -282,6 +306,15 @@ public final class StreamsApplication implements AutoCloseable {
     @Override
     public void close() {
         close(CLOSE_TIMEOUT);
+    }
+
+    /**
+     * Stops without a commit, for an application whose threads hang. They write nothing from then on, and leave their group, so that other
+     * instances take their tasks. May wait for the brokers.
+     */
+    public void abandon() {
+        supervisor.requestClose();
+        threads().forEach(StreamThread::abandon);
     }
 
     private synchronized void requireNotStarted() {

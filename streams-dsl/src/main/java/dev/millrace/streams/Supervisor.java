@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication.Event;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
@@ -43,6 +44,7 @@ final class Supervisor implements StreamThread.Listener {
     /** The longest time that a close waits for the listener of the final state, which may wait for the close in turn. */
     private static final long LISTENER_WAIT_MS = 5_000;
 
+    final FrontEnd frontEnd;
     final Counters counters = new Counters();
     final AtomicLong threadsReplaced = new AtomicLong();
     final Map<Integer, StreamThread> threads = new ConcurrentHashMap<>();
@@ -51,12 +53,16 @@ final class Supervisor implements StreamThread.Listener {
     StateListener stateListener = (newState, oldState) -> {};
     UncaughtExceptionHandler exceptionHandler = UncaughtExceptionHandler.DEFAULT;
     boolean expectsEndOfInput;
+
+    @Nullable
+    MemoryBudget sharedMemory;
+
     volatile ApplicationState state = ApplicationState.CREATED;
     volatile @Nullable Throwable failure;
     volatile @Nullable Engine engine;
+    volatile @Nullable TopicSetup topicSetup;
 
     private final Settings settings;
-    private final FrontEnd frontEnd;
     private final Map<Integer, Thread> workers = new ConcurrentHashMap<>();
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final CountDownLatch closeRequested = new CountDownLatch(1);
@@ -161,7 +167,7 @@ final class Supervisor implements StreamThread.Listener {
                 frontEnd) {
             become(ApplicationState.REBALANCING);
             Function<FrontEnd, Engine> engines =
-                    front -> new Engine(settings, front, identity.id(), counters, clock, paused::get);
+                    front -> new Engine(settings, front, identity.id(), counters, clock, paused::get, sharedMemory);
             Map<String, String> renamed = setUpTopics(engines.apply(frontEnd));
             if (renamed != null) {
                 Engine made = engines.apply(frontEnd.withNames(renamed));
@@ -213,6 +219,7 @@ final class Supervisor implements StreamThread.Listener {
         try (Admin admin = made.clients().admin()) {
             while (true) {
                 var setup = new TopicSetup(made, admin, this::closing);
+                topicSetup = setup;
                 try {
                     return setup.run() ? setup.renamed() : null;
                 } catch (MissingTopicException e) {

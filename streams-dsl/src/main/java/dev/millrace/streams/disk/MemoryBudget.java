@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the memory for an instance's stores: half for changed and cached rows, an eighth for small tables, and the rest for RocksDB. The
+ * Divides the memory for the stores of one or several instances: half for changed and cached rows, an eighth for small tables, and the rest for RocksDB. The
  * first two are on the heap, and shrink with a small one. Any thread.
  */
 public final class MemoryBudget {

@@ -117,9 +117,13 @@ public final class Clients {
         config.put(TaskAssignor.TOPICS_CONFIG, topics);
         config.put(TaskAssignor.GROUP_CONFIG, group);
         config.put(TaskAssignor.MEMBERSHIP_CONFIG, membership);
-        config.compute(
-                ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, (key, id) -> (id == null ? processId : id) + "-" + thread);
+        config.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, groupInstanceId(thread));
         return supplier.mainConsumer(config);
+    }
+
+    String groupInstanceId(int thread) {
+        Object given = consumer(KnownKeys.MAIN_CONSUMER_PREFIX).get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
+        return (given == null ? processId : given) + "-" + thread;
     }
 
     /**

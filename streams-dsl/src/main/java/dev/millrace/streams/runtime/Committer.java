@@ -7,7 +7,7 @@ import dev.millrace.streams.process.OrderedCommit;
 import dev.millrace.streams.process.StreamTask;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commits the work of one thread: flushes the stores, commits output and offsets, then writes checkpoints. The stream thread only, but for {@link #request}. */
+/** Commits the work of one thread: flushes the stores, commits output and offsets, then writes checkpoints. The stream thread only, but for {@link #request} and {@link #isRequested}. */
 final class Committer {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
 
@@ -35,7 +35,10 @@ final class Committer {
     private final long intervalMs;
     private final long flushMsMax;
 
-    private final AtomicBoolean wanted = new AtomicBoolean();
+    private final AtomicLong requests = new AtomicLong();
+
+    /** The requests that came before the last commit. */
+    private volatile long requestsServed;
 
     private boolean flushing;
     private long committedAtMs;
@@ -80,7 +83,12 @@ final class Committer {
 
     /** Makes a commit due. */
     void request() {
-        wanted.set(true);
+        requests.incrementAndGet();
+    }
+
+    /** Returns whether no commit has followed the last request. */
+    boolean isRequested() {
+        return requests.get() != requestsServed;
     }
 
     /** Forgets a commit that has begun, after its tasks were dropped. */
@@ -97,7 +105,8 @@ final class Committer {
     /** Commits if a commit is due. A flush that takes longer than the time continues with the next call. */
     void maybeCommit(ProducerSession open, long timeMs) {
         long nowMs = clock.nowMs();
-        boolean requested = wanted.getAndSet(false)
+        long requestsSeen = requests.get();
+        boolean requested = requestsSeen != requestsServed
                 || flushing
                 || tables.memoryIsUsedUp()
                 || new OrderedCommit(tasks.runningTasks()).isUrgent()
@@ -114,6 +123,7 @@ final class Committer {
         }
         try {
             commit(open);
+            requestsServed = requestsSeen;
             tables.onCommit(open.delivered, false);
             if (purge.due(nowMs)) {
                 purge.purge(nowMs, committed());

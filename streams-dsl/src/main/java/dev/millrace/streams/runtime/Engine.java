@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,18 @@ public final class Engine {
             Counters counters,
             Clock clock,
             BooleanSupplier paused) {
+        this(settings, frontEnd, processId, counters, clock, paused, null);
+    }
+
+    /** @param sharedMemory the budget of several applications; null for one from the settings */
+    public Engine(
+            Settings settings,
+            FrontEnd frontEnd,
+            String processId,
+            Counters counters,
+            Clock clock,
+            BooleanSupplier paused,
+            @Nullable MemoryBudget sharedMemory) {
         this.paused = paused;
         this.settings = settings;
         this.frontEnd = frontEnd;
@@ -79,8 +92,11 @@ public final class Engine {
         this.stateSettings = StateSettings.parse(settings.given());
         this.state = new StateDirectory(
                 LocalState.folder(settings.stateDir(), settings.applicationId(), processId),
-                new MemoryBudget(
-                        stateSettings.memoryBytesMax(), Runtime.getRuntime().maxMemory()));
+                sharedMemory != null
+                        ? sharedMemory
+                        : new MemoryBudget(
+                                stateSettings.memoryBytesMax(),
+                                Runtime.getRuntime().maxMemory()));
         this.counters = counters;
         this.clock = clock;
     }

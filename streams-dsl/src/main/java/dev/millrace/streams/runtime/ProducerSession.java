@@ -240,6 +240,13 @@ final class ProducerSession implements RecordCollector, Callback {
         producer.close(inTransaction ? ABORT_TIMEOUT : Duration.ZERO);
     }
 
+    /** Closes the producer at once, and fails all later sends and commits. Any thread. */
+    void cutOff() {
+        failure.compareAndSet(
+                null, new DeliveryException("The application is abandoned", new IllegalStateException("Not stopped")));
+        producer.close(Duration.ZERO);
+    }
+
     private void begin() {
         if (exactlyOnce && !inTransaction) {
             producer.beginTransaction();

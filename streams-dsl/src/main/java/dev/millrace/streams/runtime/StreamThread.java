@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -55,6 +57,10 @@ public final class StreamThread implements Runnable {
     /** No request of the admin client is needed after the thread's end. */
     private static final Duration ADMIN_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final long LAG_INTERVAL_MS = 500;
+
+    private static final int LEAVE_TIMEOUT_MS = 10_000;
+
     /** Receives a thread's events, on that thread. */
     public interface Listener {
         void onStatus(StreamThread thread);
@@ -88,11 +94,14 @@ public final class StreamThread implements Runnable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    private @Nullable ProducerSession session;
+    private volatile @Nullable ProducerSession session;
     private @Nullable RuntimeException failedInRebalance;
     private boolean hadProducer;
     private boolean joined;
     private long polledAtMs;
+    private long lagAtMs;
+    private volatile long lag = -1;
+    private volatile boolean abandoned;
     private volatile boolean leavesForGood;
     private volatile boolean waitsForRecords;
     private volatile ThreadStatus status = ThreadStatus.NEW;
@@ -166,6 +175,35 @@ public final class StreamThread implements Runnable {
         committer.request();
     }
 
+    /** Returns whether no commit has followed the last request. Any thread. */
+    public boolean owesCommit() {
+        return committer.isRequested();
+    }
+
+    /** Returns the unprocessed records in the thread's partitions; -1 if that is not known, as in a pause. Any thread. */
+    public long lag() {
+        return lag;
+    }
+
+    /**
+     * Keeps a thread that hangs from writing, and removes it from the group. Its consumer would otherwise keep the tasks until {@code
+     * max.poll.interval.ms} has passed. Waits for the brokers. Any thread.
+     */
+    public void abandon() {
+        abandoned = true;
+        close();
+        ProducerSession open = session;
+        if (open != null) {
+            closeQuietly("producer", open::cutOff);
+        }
+        var member = new RemoveMembersFromConsumerGroupOptions(
+                List.of(new MemberToRemove(engine.clients.groupInstanceId(number))));
+        member.timeoutMs(LEAVE_TIMEOUT_MS);
+        closeQuietly("consumer", () -> admin.removeMembersFromConsumerGroup(engine.settings.applicationId(), member)
+                .all()
+                .get());
+    }
+
     /** Commits, leaves the group and ends the thread. Returns at once. Any thread. */
     public void close() {
         closing.countDown();
@@ -181,6 +219,7 @@ public final class StreamThread implements Runnable {
         Throwable failure = null;
         try {
             polledAtMs = clock.nowMs();
+            lagAtMs = polledAtMs;
             subscribe();
             while (closing.getCount() > 0) {
                 runOnce();
@@ -236,6 +275,7 @@ public final class StreamThread implements Runnable {
                         engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed());
             }
             publish();
+            measureLag();
             if (status.allRunning()) {
                 tables.maybeRemoveUnused();
             }
@@ -262,6 +302,9 @@ public final class StreamThread implements Runnable {
                     engine.futureTimestamps,
                     engine.counters());
             session = open;
+            if (abandoned) {
+                open.cutOff();
+            }
         }
         return open;
     }
@@ -335,7 +378,7 @@ public final class StreamThread implements Runnable {
 
     private void commitLast() {
         ProducerSession open = session;
-        if (open == null) {
+        if (open == null || abandoned) {
             return;
         }
         try {
@@ -371,6 +414,14 @@ public final class StreamThread implements Runnable {
             closeable.close();
         } catch (Exception e) {
             LOG.warn("A client did not close: thread={} client={} cause={}", number, client, e.toString());
+        }
+    }
+
+    /** A paused thread stops fetching when its buffers are full, and then learns nothing of new records. */
+    private void measureLag() {
+        if (polledAtMs - lagAtMs >= LAG_INTERVAL_MS) {
+            lagAtMs = polledAtMs;
+            lag = engine.paused.getAsBoolean() ? -1 : tasks.lag();
         }
     }
 

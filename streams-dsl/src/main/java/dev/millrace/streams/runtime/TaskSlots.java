@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -240,6 +241,21 @@ final class TaskSlots {
                 consumer.pause(Set.of(partition));
             }
         }
+    }
+
+    /** Returns the records that wait in the tasks and at the brokers, by the consumer's last fetches; -1 if that is not known. */
+    long lag() {
+        long lag = 0;
+        for (TaskSlot slot : running) {
+            for (TopicPartition partition : slot.partitions) {
+                OptionalLong unread = consumer.currentLag(partition);
+                if (unread.isEmpty()) {
+                    return -1;
+                }
+                lag += unread.getAsLong() + slot.task().buffered(partition);
+            }
+        }
+        return allRunning() ? lag : -1;
     }
 
     /** Passes the watermarks of their partitions to the running tasks. */

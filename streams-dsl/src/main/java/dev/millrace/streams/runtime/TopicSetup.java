@@ -46,6 +46,7 @@ public final class TopicSetup {
     private final BooleanSupplier closing;
     private final long begunAtMs;
     private Map<String, String> renamed = Map.of();
+    private volatile Set<String> missingInputs = Set.of();
 
     public TopicSetup(Engine engine, Admin admin, BooleanSupplier closing) {
         this.engine = engine;
@@ -97,6 +98,11 @@ public final class TopicSetup {
         return renamed;
     }
 
+    /** Returns the input topics that did not exist at the last look. Any thread. */
+    public Set<String> missingInputs() {
+        return missingInputs;
+    }
+
     /** Returns the number of partitions of each external input, or null if the application is closed meanwhile. */
     private @Nullable Map<String, Integer> awaitInputs() throws InterruptedException {
         while (!closing.getAsBoolean()) {
@@ -105,6 +111,7 @@ public final class TopicSetup {
             missing.addAll(engine.topics.globalTopics());
             missing.removeAll(inputs.keySet());
             missing.removeAll(countsOf(engine.topics.globalTopics()).keySet());
+            missingInputs = Collections.unmodifiableSet(missing);
             if (missing.isEmpty()) {
                 return inputs;
             }
