@@ -52,7 +52,9 @@ class ArchitectureTest {
             .layer("worker")
             .definedBy(
                     "dev.millrace.connect.worker",
-                    "dev.millrace.connect.worker.[code|deadletter|deployment|preview|supervision|client|definition]")
+                    "dev.millrace.connect.worker.[code|deadletter|deployment|preview|supervision|client|definition|job]")
+            .layer("job")
+            .definedBy("dev.millrace.connect.job..")
             .layer("storage")
             .definedBy("dev.millrace.connect.worker.storage..")
             .layer("answer")
@@ -84,7 +86,9 @@ class ArchitectureTest {
             .whereLayer("deploy")
             .mayOnlyBeAccessedByLayers("rest", "worker")
             .whereLayer("answer")
-            .mayOnlyBeAccessedByLayers("deploy", "rest", "worker", "storage")
+            .mayOnlyBeAccessedByLayers("deploy", "job", "rest", "worker", "storage")
+            .whereLayer("job")
+            .mayOnlyBeAccessedByLayers("plugin", "worker")
             .whereLayer("task")
             .mayOnlyBeAccessedByLayers("worker", "storage")
             .whereLayer("group")

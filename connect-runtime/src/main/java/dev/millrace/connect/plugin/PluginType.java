@@ -1,5 +1,6 @@
 package dev.millrace.connect.plugin;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import java.util.List;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
@@ -15,6 +16,7 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
 public enum PluginType {
     SINK(SinkConnector.class, "sink", "sink connector", "Connector"),
     SOURCE(SourceConnector.class, "source", "source connector", "Connector"),
+    JOB(AbstractJobConnector.class, "job", "job", "Connector"),
     TRANSFORMATION(Transformation.class, "transformation", "transformation", ""),
     PREDICATE(Predicate.class, "predicate", "predicate", ""),
     CONVERTER(Converter.class, "converter", "converter", "Converter"),
@@ -28,7 +30,7 @@ public enum PluginType {
             "ConnectorClientConfigOverridePolicy");
 
     /** The types that {@code connector.class} may name. */
-    public static final List<PluginType> CONNECTORS = List.of(SOURCE, SINK);
+    public static final List<PluginType> CONNECTORS = List.of(SOURCE, SINK, JOB);
 
     private final Class<?> base;
     private final String id;

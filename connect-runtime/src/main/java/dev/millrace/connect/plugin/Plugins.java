@@ -328,7 +328,11 @@ public final class Plugins implements Closeable {
     }
 
     private String notFound(List<PluginType> types, String name, String setting) {
-        String titles = types.stream().map(PluginType::title).distinct().collect(Collectors.joining(" or "));
+        String titles = types.stream()
+                .filter(type -> type != PluginType.JOB) // Users name the class of a job in another setting.
+                .map(PluginType::title)
+                .distinct()
+                .collect(Collectors.joining(" or "));
         Set<String> known = types.stream()
                 .flatMap(type -> Objects.requireNonNull(classNameByAlias.get(type)).keySet().stream())
                 .collect(Collectors.toSet());

@@ -12,6 +12,11 @@ public interface WorkerTask {
      */
     long step(long nowMs, boolean pause);
 
+    /** Returns whether a task that is asked to pause still has work under way. It counts as running until then. */
+    default boolean isPausing() {
+        return false;
+    }
+
     /** Ends a wait within a step, if possible. Any thread. */
     default void wake() {}
 

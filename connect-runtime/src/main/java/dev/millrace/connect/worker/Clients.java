@@ -397,6 +397,12 @@ public final class Clients {
         return settings;
     }
 
+    /** Returns an error for each of a job's client settings that the worker refuses, by the setting's name. */
+    Map<String, String> refusalsOfJob(Owner job) {
+        return config.jobClients()
+                .refusals(job.config(), (settings, definition, client) -> judge(job, settings, definition, client));
+    }
+
     /** Returns the verdict of the worker's override policy on each client setting. */
     List<ConfigValue> judge(Owner owner, Map<String, Object> settings, ConfigDef definition, ClientType client) {
         Map<String, Object> parsed = new HashMap<>();
@@ -406,7 +412,7 @@ public final class Clients {
         });
         return policy.validate(new ConnectorClientConfigRequest(
                 owner.task().connector(),
-                owner.type() == ConnectorType.SINK
+                owner.type().inKafkaConnect() == ConnectorType.SINK
                         ? org.apache.kafka.connect.health.ConnectorType.SINK
                         : org.apache.kafka.connect.health.ConnectorType.SOURCE,
                 owner.connectorClass(),

@@ -16,6 +16,7 @@ import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.definition.SettingAnswers;
 import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
+import dev.millrace.connect.worker.job.JobValidation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,6 +143,9 @@ final class ConfigValidator {
         if (own == null) {
             throw RequestRefusedException.badRequest(
                     plugin.className() + ".config() must return a ConfigDef that is not null.");
+        }
+        if (plugin.type() == PluginType.JOB) {
+            return JobValidation.of(config, common, own, clients.refusalsOfJob(owner(config)));
         }
         Map<String, ConfigValue> values = new LinkedHashMap<>(common.validateAll(config));
         Config judged =
@@ -361,9 +365,12 @@ final class ConfigValidator {
         }
     }
 
+    private Clients.Owner owner(Map<String, String> config) {
+        return configured.owner(new TaskId(config.getOrDefault(ConnectorDefinition.NAME, ""), 0), config);
+    }
+
     private List<Setting> clientSettings(Map<String, String> config) {
-        Clients.Owner owner =
-                configured.owner(new TaskId(config.getOrDefault(ConnectorDefinition.NAME, ""), 0), config);
+        Clients.Owner owner = owner(config);
         List<Setting> settings = new ArrayList<>();
         settings.addAll(clientSettings(
                 owner, ConnectorDefinition.PRODUCER_OVERRIDE, ProducerConfig.configDef(), ClientType.PRODUCER));

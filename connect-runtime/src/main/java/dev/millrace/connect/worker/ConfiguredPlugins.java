@@ -67,6 +67,9 @@ public final class ConfiguredPlugins {
 
     /** Returns the line that tells which of a connector's plugins are stand-ins. The worker's converters count too. */
     public Optional<String> standInNotice(Map<String, String> connectorConfig) {
+        if (connector(connectorConfig).type() == PluginType.JOB) {
+            return Optional.empty();
+        }
         String key = connectorConfig.getOrDefault(WorkerConfig.KEY_CONVERTER, config.keyConverter());
         String value = connectorConfig.getOrDefault(WorkerConfig.VALUE_CONVERTER, config.valueConverter());
         return StandIns.notice(Stream.of(
@@ -79,11 +82,15 @@ public final class ConfiguredPlugins {
 
     public Clients.Owner owner(TaskId task, Map<String, String> resolved) {
         Plugin plugin = connector(resolved);
-        return new Clients.Owner(
-                task,
-                plugin.type() == PluginType.SOURCE ? ConnectorType.SOURCE : ConnectorType.SINK,
-                connectorClass(plugin),
-                resolved);
+        return new Clients.Owner(task, typeOf(plugin), connectorClass(plugin), resolved);
+    }
+
+    static ConnectorType typeOf(Plugin connector) {
+        return switch (connector.type()) {
+            case SOURCE -> ConnectorType.SOURCE;
+            case JOB -> ConnectorType.JOB;
+            default -> ConnectorType.SINK;
+        };
     }
 
     private static Class<? extends Connector> connectorClass(Plugin plugin) {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
@@ -178,14 +179,13 @@ public final class ConnectWorker implements AutoCloseable {
     }
 
     private ConnectorInfo info(ConnectorPlan plan) {
-        return new ConnectorInfo(plan.name(), plan.config(), plan.tasks(), type(plan.config()));
+        return new ConnectorInfo(
+                plan.name(), plan.config(), plan.tasks(), type(plan.config()).inKafkaConnect());
     }
 
     private ConnectorType type(Map<String, String> connectorConfig) {
         try {
-            return worker().plugins().connector(connectorConfig).type() == PluginType.SOURCE
-                    ? ConnectorType.SOURCE
-                    : ConnectorType.SINK;
+            return ConfiguredPlugins.typeOf(worker().plugins().connector(connectorConfig));
         } catch (PluginNotFoundException e) {
             return ConnectorType.UNKNOWN;
         }
@@ -308,7 +308,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     public ConnectorStatus status(String name) {
         ConnectorPlan plan = plan(name, "No status found for connector " + name);
-        return worker().statuses().status(plan, type(plan.config()));
+        return worker().statuses().status(plan, type(plan.config()).inKafkaConnect());
     }
 
     /** Returns the status with lag, throughput and the history of failures. */
@@ -317,7 +317,7 @@ public final class ConnectWorker implements AutoCloseable {
         StatusDetails details = worker().statuses().details(plan, type(plan.config()));
         Long measured = details.measuredLag();
         return details.withLag(
-                measured == null && details.type() == ConnectorType.SINK
+                measured == null && details.type().inKafkaConnect() == ConnectorType.SINK
                         ? worker().offsetRequests().committedLag(name, plan.config())
                         : measured);
     }
@@ -348,7 +348,8 @@ public final class ConnectWorker implements AutoCloseable {
         var request = new Broadcast.Restart(name, null, includeTasks, onlyFailed);
         ConnectorStatus status = worker().statuses()
                 .restarting(
-                        request, type(plan(name, "Unknown connector: " + name).config()));
+                        request,
+                        type(plan(name, "Unknown connector: " + name).config()).inKafkaConnect());
         writable().broadcast(request);
         return status;
     }
@@ -386,7 +387,10 @@ public final class ConnectWorker implements AutoCloseable {
 
     private ConnectorPlan stopped(String name) {
         ConnectorPlan plan = plan(name);
-
+        if (type(plan.config()) == ConnectorType.JOB) {
+            throw RequestRefusedException.badRequest(name + " is a job, whose state must match its offsets: "
+                    + "give it another application.id to begin again");
+        }
         if (plan.target() != TargetState.STOPPED) {
             throw RequestRefusedException.badRequest(
                     "Connectors must be in the STOPPED state before their offsets can be modified. This can be done for the"
@@ -462,9 +466,17 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Returns the counters of the connectors and tasks that run on this worker. */
     public WorkerProgress progress() {
+        return local().of(worker().storage().plan().image(), this::type);
+    }
+
+    /** Returns the instances of a job that have started on this worker and not ended. */
+    public List<AbstractJobTask> jobTasks(String connector) {
+        return local().jobTasks(connector);
+    }
+
+    private LocalProgress local() {
         RunningWorker worker = worker();
-        return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.secrets()::hide)
-                .of(worker.storage().plan().image(), this::type);
+        return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.secrets()::hide);
     }
 
     /** Announces that {@link #flushAt} follows soon, so that the sinks' tasks on this worker notice it without delay. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
@@ -19,6 +20,7 @@ record ConnectorStorage(
         Secrets secrets) {
     private static final Set<String> GROUP_SETTINGS = Set.of(
             ConnectorDefinition.CONNECTOR_CLASS,
+            AbstractJobConnector.APPLICATION_ID,
             ConnectorDefinition.TOPICS,
             ConnectorDefinition.TOPICS_REGEX,
             ConnectorDefinition.CONSUMER_OVERRIDE + ConsumerConfig.GROUP_ID_CONFIG);

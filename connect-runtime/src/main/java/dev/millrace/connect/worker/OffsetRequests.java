@@ -52,7 +52,7 @@ final class OffsetRequests {
     }
 
     ConnectorOffsets show(String connector, Map<String, String> config) {
-        if (isSink(config)) {
+        if (plugins.connector(config).type() != PluginType.SOURCE) {
             return showGroup(committed(connector, config));
         }
 
@@ -69,7 +69,7 @@ final class OffsetRequests {
         }
     }
 
-    /** Returns a sink's lag by its commits; null if it can't be read. The status must be answered all the same. */
+    /** Returns a sink's or job's lag by its commits; null if it can't be read. The status must be answered all the same. */
     @Nullable
     Long committedLag(String connector, Map<String, String> config) {
         try (SinkGroup group = stores.group(connector, config)) {

@@ -1,6 +1,9 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
@@ -8,6 +11,7 @@ import dev.millrace.connect.worker.code.CodeStore;
 import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.Hold;
@@ -23,10 +27,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.metrics.Metrics;
@@ -64,6 +71,7 @@ public final class RunningWorker implements AutoCloseable {
     private final Reconciler reconciler;
     private final ConfigValidator validator;
     private final OffsetRequests offsetRequests;
+    private final JobState jobState;
     private volatile @Nullable CodeStore code;
 
     /** The admin clients for the worker's own topics and for connectors. They are one, unless {@code admin.*} is set. */
@@ -109,8 +117,10 @@ public final class RunningWorker implements AutoCloseable {
         this.validator = new ConfigValidator(config, registry, plugins, secrets, clients);
         var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
+        this.jobState = new JobState(config.jobs(), this::restingJobs, clock);
+        var jobs = new JobFactory(config, clients, jobState, digests -> code().resolve(digests));
         TaskFactory parts =
-                new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, clock);
+                new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, jobs, clock);
         this.group = config.group().enabled()
                 ? new GroupMember(
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
@@ -163,6 +173,7 @@ public final class RunningWorker implements AutoCloseable {
             worker.publisher.start();
             worker.reconciler.hold(hold);
             worker.reconciler.start();
+            worker.jobState.start();
             return worker;
         } catch (RuntimeException e) {
             TaskWithResources.closeAll(opened);
@@ -264,6 +275,17 @@ public final class RunningWorker implements AutoCloseable {
         return statuses;
     }
 
+    /** Returns the application ids of the jobs that are stopped, or whose tasks are here without running. Their state stays. */
+    private Set<String> restingJobs() {
+        Set<WorkId> here = reconciler.runs().keySet();
+        return storage.plan().image().connectors().values().stream()
+                .filter(plan -> plan.target() == TargetState.STOPPED
+                        || plan.tasks().stream().map(WorkId::of).anyMatch(here::contains))
+                .map(plan -> plan.config().get(AbstractJobConnector.APPLICATION_ID))
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+    }
+
     /** Waits until no worker runs a task of a stopped connector. A task that is still stopping would commit its offsets. */
     void awaitTasksEnded(String connector) {
         long endNs = System.nanoTime()
@@ -297,6 +319,7 @@ public final class RunningWorker implements AutoCloseable {
     @Override
     public void close() {
         reconciler.close();
+        jobState.close();
         committer.close();
         publisher.close();
         group.close();

@@ -1,6 +1,8 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.GroupLag;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.Futures;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The consumer group of a sink, reached with the connector's own admin settings. Any thread. */
+/** The consumer group of a sink or job, reached with the connector's own admin settings. Any thread. */
 final class SinkGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SinkGroup.class);
 
@@ -35,6 +37,7 @@ final class SinkGroup implements AutoCloseable {
     private final Map<String, String> config;
     private final String connector;
     private final String id;
+    private final boolean ofJob;
     private final boolean ownsAdmin;
     private final Admin admin;
 
@@ -42,7 +45,10 @@ final class SinkGroup implements AutoCloseable {
         this.clients = clients;
         this.config = owner.config();
         this.connector = owner.task().connector();
-        this.id = Clients.sinkGroup(connector, owner.config());
+        this.ofJob = owner.type() == ConnectorType.JOB;
+        this.id = ofJob
+                ? config.getOrDefault(AbstractJobConnector.APPLICATION_ID, connector)
+                : Clients.sinkGroup(connector, config);
         this.ownsAdmin = Clients.overridesAdmin(owner.config());
         this.admin = ownsAdmin ? clients.admin(owner) : shared;
     }
@@ -62,6 +68,9 @@ final class SinkGroup implements AutoCloseable {
 
     /** Returns the offsets after the last commit. Fails quickly without the brokers. */
     long lag() {
+        if (ofJob) {
+            return Futures.get(new GroupLag(admin, id).inCommittedTopics(), "read the lag of group " + id, LAG_TIMEOUT);
+        }
         String regex = config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim();
         Predicate<String> topics = regex.isEmpty()
                 ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains

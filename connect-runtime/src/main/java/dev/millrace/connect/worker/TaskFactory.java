@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
@@ -78,6 +79,7 @@ final class TaskFactory implements TaskThread.Parts {
     private final StatusStore statuses;
     private final OffsetCommitter committer;
     private final Metrics metrics;
+    private final JobFactory jobs;
     private final InstantSource clock;
 
     TaskFactory(
@@ -89,6 +91,7 @@ final class TaskFactory implements TaskThread.Parts {
             WorkerStorage storage,
             OffsetCommitter committer,
             Metrics metrics,
+            JobFactory jobs,
             InstantSource clock) {
         this.config = config;
         this.plugins = plugins;
@@ -100,6 +103,7 @@ final class TaskFactory implements TaskThread.Parts {
         this.statuses = storage.statuses();
         this.committer = committer;
         this.metrics = metrics;
+        this.jobs = jobs;
         this.clock = clock;
     }
 
@@ -134,6 +138,9 @@ final class TaskFactory implements TaskThread.Parts {
                         .removeTasksFrom(task.plan().taskConfigs().size());
             }
             return sink(sink, taskConfig, owner, thread, held);
+        }
+        if (instance instanceof AbstractJobTask job) {
+            return jobs.start(job, taskConfig, owner, thread, held);
         }
         throw new ConnectException(instance.getClass().getName() + " is neither a source nor a sink task");
     }

@@ -3,6 +3,8 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.worker.code.CodePolicy;
 import dev.millrace.connect.worker.group.GroupSettings;
+import dev.millrace.connect.worker.job.JobClients;
+import dev.millrace.connect.worker.job.JobSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -223,7 +225,7 @@ public final class WorkerConfig {
                     "Port in this worker's id. Default: the port of the REST listener.");
 
     private static final ConfigDef DEFINITION =
-            RequestSettings.define(RestartPolicy.define(GroupSettings.define(new ConfigDef(OWN))));
+            RequestSettings.define(RestartPolicy.define(GroupSettings.define(JobSettings.define(new ConfigDef(OWN)))));
 
     private static final WorkerKeys KEYS = new WorkerKeys(DEFINITION.names());
 
@@ -302,6 +304,14 @@ public final class WorkerConfig {
 
     RequestSettings requests() {
         return requests;
+    }
+
+    JobSettings jobs() {
+        return JobSettings.of(parsed);
+    }
+
+    JobClients jobClients() {
+        return new JobClients(this::storageClientSettings, this::withPrefix);
     }
 
     GroupSettings group() {

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.answer;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the first ones that its plugins have logged since its last start
  * @param waitsFor the connectors that have to catch up before the task starts
  * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
+ * @param job null for a source or sink, and before the start of a job's instance
  */
 public record Activity(
         RunState state,
@@ -27,15 +30,22 @@ public record Activity(
         List<Failure> failures,
         List<String> warnings,
         @JsonProperty("waits_for") List<String> waitsFor,
-        @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision) {
-    public static final Activity NONE =
-            new Activity(RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null);
+        @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
+    public static final Activity NONE = new Activity(
+            RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null, null);
 
     private static final long RATE_AGE_MS_MAX = 10_000;
 
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
         waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
+    }
+
+    /** Returns whether a running instance of a job has yet to check its topics and to join its group. */
+    @JsonIgnore
+    public boolean isJobStarting() {
+        return state == RunState.RUNNING && job != null && job.phase() == JobFigures.Phase.STARTING;
     }
 
     /** Returns the activity as of a later time. A worker that is dead or without brokers can't withdraw its last rate. */
@@ -55,13 +65,14 @@ public record Activity(
                 failures,
                 warnings,
                 waitsFor,
-                caughtUpRevision);
+                caughtUpRevision,
+                job);
     }
 
     /**
      * The records since the task's last start.
      *
-     * @param lag a sink's unread records; null if unknown
+     * @param lag a sink's or job's unread records; null if unknown
      * @param lastError the error of the last record that has failed
      */
     public record Flow(
@@ -73,6 +84,13 @@ public record Activity(
             @JsonProperty("last_error") @Nullable String lastError) {
         public static final Flow NONE = new Flow(0, 0, 0, null, null, null);
     }
+
+    /** The further figures of a job's instance, as in {@link JobFigures}. */
+    public record Job(
+            JobFigures.Phase phase,
+            @JsonProperty("missing_topics") List<String> missingTopics,
+            long produced,
+            JobFigures.Dropped dropped) {}
 
     public record Failure(
             long at, @JsonProperty("worker_id") String workerId, String error) {}

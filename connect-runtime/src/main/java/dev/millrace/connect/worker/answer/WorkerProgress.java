@@ -7,7 +7,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the counters of this worker's connectors. They only grow while a task runs. */
-public record WorkerProgress(List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks) {
+public record WorkerProgress(
+        List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks, List<JobTask> jobs) {
+
+    /** Creates the snapshot of a worker without jobs. */
+    public WorkerProgress(List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks) {
+        this(connectors, sources, sinks, List.of());
+    }
 
     /**
      * The progress of a connector.
@@ -29,7 +35,8 @@ public record WorkerProgress(List<Connector> connectors, List<SourceTask> source
             Set<String> declaredTopics) {}
 
     /**
-     * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once.
+     * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has
+     * none: see {@link JobTask}.
      *
      * @param underWay read, and neither written, filtered nor set aside yet
      * @param byTopic the records that a source has written to each topic, or that a sink has read from it
@@ -90,6 +97,17 @@ public record WorkerProgress(List<Connector> connectors, List<SourceTask> source
             boolean idle,
             @Nullable String error) {}
 
+    /**
+     * An instance of a job.
+     *
+     * @param figures {@link JobFigures#NONE} before its start
+     */
+    public record JobTask(
+            TaskId id,
+            RunState state,
+            JobFigures figures,
+            @Nullable String error) {}
+
     /** Returns whether all source connectors are settled and all their tasks are idle. */
     public boolean sourcesAreIdle() {
         return connectors.stream()
@@ -102,6 +120,7 @@ public record WorkerProgress(List<Connector> connectors, List<SourceTask> source
     public boolean hasFailures() {
         return connectors.stream().anyMatch(connector -> connector.state() == RunState.FAILED)
                 || sources.stream().anyMatch(task -> task.state() == RunState.FAILED)
-                || sinks.stream().anyMatch(task -> task.state() == RunState.FAILED);
+                || sinks.stream().anyMatch(task -> task.state() == RunState.FAILED)
+                || jobs.stream().anyMatch(task -> task.state() == RunState.FAILED);
     }
 }

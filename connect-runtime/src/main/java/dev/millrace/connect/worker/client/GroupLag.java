@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Counts the offsets after a consumer group's commits. A partition without a commit counts from its start. Never waits. */
 public record GroupLag(Admin admin, String group) {
@@ -24,6 +25,18 @@ public record GroupLag(Admin admin, String group) {
                         .allTopicNames()
                         .toCompletionStage())
                 .thenCompose(found -> count(found.values()))
+                .toCompletableFuture();
+    }
+
+    /** Counts in the topics for which the group has commits. Fails if it has none, since its topics are then unknown. */
+    public CompletableFuture<Long> inCommittedTopics() {
+        return admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .toCompletionStage()
+                .thenCompose(committed -> committed.isEmpty()
+                        ? CompletableFuture.<Long>failedFuture(new GroupIdNotFoundException(group + " has no commits"))
+                        : in(topic -> committed.keySet().stream()
+                                .anyMatch(partition -> partition.topic().equals(topic))))
                 .toCompletableFuture();
     }
 

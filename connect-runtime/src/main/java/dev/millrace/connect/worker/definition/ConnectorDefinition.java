@@ -58,12 +58,26 @@ public final class ConnectorDefinition {
             Plugin plugin, Plugins plugins, Map<String, String> converters, Map<String, String> config) {
         ConfigDef definition = new ConfigDef();
         addCommon(definition, new PluginSettings(definition, plugins), plugin, converters, config);
+        if (plugin.type() == PluginType.JOB) {
+            return ofJob(definition, config);
+        }
         if (plugin.type() == PluginType.SOURCE) {
             addSource(definition, config);
         } else {
             addSink(definition);
         }
         ChainDefinition.add(definition, plugins, config);
+        DeadLetterSettings.define(definition, config);
+        OwnSettings.addUsed(definition, config);
+        return definition;
+    }
+
+    /** The worker sees no records of a job, so the settings for them don't apply. */
+    private static ConfigDef ofJob(ConfigDef common, Map<String, String> config) {
+        ConfigDef definition = new ConfigDef();
+        for (String setting : List.of(NAME, CONNECTOR_CLASS, TASKS_MAX, RELOAD_ACTION)) {
+            definition.define(common.configKeys().get(setting));
+        }
         OwnSettings.addUsed(definition, config);
         return definition;
     }

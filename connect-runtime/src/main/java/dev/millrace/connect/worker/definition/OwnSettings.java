@@ -21,7 +21,6 @@ public final class OwnSettings {
     }
 
     static void addUsed(ConfigDef definition, Map<String, String> config) {
-        DeadLetterSettings.define(definition, config);
         DEFINITION.configKeys().values().stream()
                 .filter(key -> config.containsKey(key.name))
                 .forEach(definition::define);

@@ -1,10 +1,13 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.JobFigures;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +43,11 @@ final class ActivityTracker {
 
     Activity of(Supervisor run, long nowMs) {
         List<String> waitsFor = List.of();
+        JobFigures job = null;
         if (run.thread() instanceof TaskThread task) {
-            sample(task.counters(), nowMs);
+            AbstractJobTask instance = task.job();
+            job = instance == null ? null : instance.figures();
+            sample(task.counters(), job, nowMs);
             waitsFor = task.waitsFor();
             task.counters().sampleIdleness(nowMs);
             if (task.counters().catchUp().hasCaughtUp()) {
@@ -59,24 +65,25 @@ final class ActivityTracker {
                 List.copyOf(failures),
                 run.thread().warnings(),
                 waitsFor,
-                caughtUpRevision);
+                caughtUpRevision,
+                job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()));
     }
 
-    private void sample(TaskCounters counters, long nowMs) {
+    private void sample(TaskCounters counters, @Nullable JobFigures job, long nowMs) {
         if (!counters.equals(sampled)) {
             sampled = counters;
             sampledAtMs = nowMs;
             handled = 0;
             flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError());
         } else if (nowMs - sampledAtMs >= SAMPLE_INTERVAL_MS) {
-            long records = counters.out();
+            long records = job == null ? counters.out() : job.processed();
             long nowHandled = records + counters.skipped() + counters.deadLettered();
-            long lag = counters.lag();
+            long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
             String error = counters.lastError();
             flow = new Activity.Flow(
                     records,
                     Math.round((records - flow.records()) * 10_000.0 / (nowMs - sampledAtMs)) / 10.0,
-                    counters.failed(),
+                    job == null ? counters.failed() : job.failed(),
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
                     error == null ? flow.lastError() : shown(error));

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.RestartPolicy;
@@ -10,6 +11,7 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of the connectors and tasks that run on this worker. */
@@ -32,6 +35,7 @@ public record LocalProgress(
         List<WorkerProgress.Connector> connectors = new ArrayList<>();
         List<WorkerProgress.SourceTask> sources = new ArrayList<>();
         List<WorkerProgress.SinkTask> sinks = new ArrayList<>();
+        List<WorkerProgress.JobTask> jobs = new ArrayList<>();
         for (ConnectorPlan plan : image.connectors().values()) {
             ConnectorType type = types.apply(plan.config());
             connectors.add(connector(plan, type));
@@ -41,7 +45,11 @@ public record LocalProgress(
                     TaskCounters counted = task.counters();
                     RunState state = state(run);
                     boolean idle = counted.idle() && state == RunState.RUNNING;
-                    if (type == ConnectorType.SOURCE) {
+                    if (type == ConnectorType.JOB) {
+                        AbstractJobTask job = task.job();
+                        jobs.add(new WorkerProgress.JobTask(
+                                id, state, job == null ? JobFigures.NONE : job.figures(), error(run)));
+                    } else if (type == ConnectorType.SOURCE) {
                         sources.add(new WorkerProgress.SourceTask(
                                 id,
                                 state,
@@ -67,7 +75,24 @@ public record LocalProgress(
                 }
             }
         }
-        return new WorkerProgress(List.copyOf(connectors), List.copyOf(sources), List.copyOf(sinks));
+        return new WorkerProgress(List.copyOf(connectors), List.copyOf(sources), List.copyOf(sinks), List.copyOf(jobs));
+    }
+
+    /** Returns the instances of a job that have started and not ended. */
+    public List<AbstractJobTask> jobTasks(String connector) {
+        return tasksOf(connector)
+                .filter(task -> !task.isOver())
+                .map(TaskThread::job)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private Stream<TaskThread> tasksOf(String connector) {
+        return runs.values().stream()
+                .map(Supervisor::thread)
+                .filter(TaskThread.class::isInstance)
+                .map(TaskThread.class::cast)
+                .filter(task -> task.id().connector().equals(connector));
     }
 
     private WorkerProgress.Connector connector(ConnectorPlan plan, ConnectorType type) {
@@ -87,8 +112,18 @@ public record LocalProgress(
                 own != null && isSettled(plan, own),
                 own == null ? null : error(own),
                 type == ConnectorType.SOURCE ? ofSource(ledger, tasks) : ofSink(ledger, tasks),
-                ledger.warnings().lines(),
+                type == ConnectorType.JOB
+                        ? warningsOfJob(plan.name(), ledger)
+                        : ledger.warnings().lines(),
                 tasks.stream().flatMap(task -> task.declaredTopics().stream()).collect(Collectors.toSet()));
+    }
+
+    private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {
+        return Stream.concat(
+                        ledger.warnings().lines().stream(),
+                        tasksOf(connector).flatMap(task -> task.warnings().stream()))
+                .distinct()
+                .toList();
     }
 
     /** The records that an ended task has left unwritten don't count: its successor reads them again. */

@@ -159,7 +159,7 @@ public abstract class PluginThread {
     }
 
     /** Returns the warnings that the plugins have logged since the thread's start. */
-    final List<String> warnings() {
+    List<String> warnings() {
         return warnings.lines();
     }
 

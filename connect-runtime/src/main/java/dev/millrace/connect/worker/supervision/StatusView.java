@@ -77,6 +77,7 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
         StatusStore.Status stored = storage.statuses().of(id);
         return stored != null
                 && stored.state() == activity.state()
+                && !activity.isJobStarting()
                 && activity.configOffset() >= storage.plan().lastOffset(id.connector());
     }
 

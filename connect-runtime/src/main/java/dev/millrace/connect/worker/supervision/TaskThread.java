@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plan.Work;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     private volatile List<String> waitsFor = List.of();
 
     private volatile @Nullable WorkerTask workerTask;
+    private volatile @Nullable AbstractJobTask job;
 
     /** Creates a task, on the task's own thread, since plugins may be slow. */
     public interface Parts {
@@ -65,7 +68,27 @@ public final class TaskThread extends PluginThread implements TaskClock {
         return counters;
     }
 
-    boolean pauseWanted() {
+    /** Makes this task the started instance of a job. */
+    public void onJobStarted(AbstractJobTask started) {
+        job = started;
+    }
+
+    /** Returns the instance of a job, once it has started; null in a source or sink. */
+    @Nullable
+    AbstractJobTask job() {
+        return job;
+    }
+
+    @Override
+    List<String> warnings() {
+        AbstractJobTask started = job;
+        return started == null
+                ? super.warnings()
+                : Stream.concat(super.warnings().stream(), started.figures().warnings().stream())
+                        .toList();
+    }
+
+    public boolean pauseWanted() {
         return pauseWanted;
     }
 
@@ -179,7 +202,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
             while (!stopWanted()) {
                 boolean pause = pauseWanted;
                 long nowMs = beginStep();
-                change(pause ? RunState.PAUSED : RunState.RUNNING);
+                change(pause && !running.isPausing() ? RunState.PAUSED : RunState.RUNNING);
                 long waitMs = running.step(nowMs, pause);
                 if (!announced && counters.catchUp().hasCaughtUp()) {
                     announced = true;

@@ -16,6 +16,11 @@ public record TaskWithResources(WorkerTask task, List<AutoCloseable> held) imple
     }
 
     @Override
+    public boolean isPausing() {
+        return task.isPausing();
+    }
+
+    @Override
     public void wake() {
         task.wake();
     }

@@ -18,6 +18,7 @@ class ActivityTest {
             List.of(),
             List.of(),
             List.of(),
+            null,
             null);
 
     @Test

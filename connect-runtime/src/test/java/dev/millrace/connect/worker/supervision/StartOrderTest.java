@@ -55,7 +55,8 @@ class StartOrderTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        revision));
+                        revision,
+                        null));
     }
 
     private boolean isBehind() {

@@ -7,6 +7,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.group.GroupSettings;
+import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
@@ -117,6 +118,14 @@ class ConnectService {
         Map<String, String> connect = new HashMap<>(settings.connect());
         connect.putIfAbsent(WorkerConfig.BOOTSTRAP_SERVERS, bootstrapServers);
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
+        if (settings.has(Role.BROKER)) {
+            // The name has no number of a partition, so the broker leaves the folder alone.
+            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> BrokerConfig.parse(settings.broker())
+                    .logDirs()
+                    .get(0)
+                    .resolve("jobs")
+                    .toString());
+        }
         return connect;
     }
 

@@ -1,0 +1,40 @@
+package dev.millrace.connect.job;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.connector.Connector;
+
+/** A job whose tasks are its instances. All have the same config, and divide the input through a consumer group. */
+public abstract class AbstractJobConnector extends Connector {
+
+    /** The digests of the job's code, separated by commas. Absent for a class of the worker. */
+    public static final String CODE = "job.code";
+
+    /** The prefix of the job's own settings. The worker passes them on unread. */
+    public static final String SETTINGS_PREFIX = "job.settings.";
+
+    /** The prefix of the settings of the job's library and its Kafka clients. */
+    public static final String CONFIG_PREFIX = "job.config.";
+
+    /** The job's consumer group, which also names the folder of its state. */
+    public static final String APPLICATION_ID = CONFIG_PREFIX + "application.id";
+
+    private Map<String, String> config = Map.of();
+
+    @Override
+    public abstract Class<? extends AbstractJobTask> taskClass();
+
+    @Override
+    public final void start(Map<String, String> config) {
+        this.config = Map.copyOf(config);
+    }
+
+    @Override
+    public final List<Map<String, String>> taskConfigs(int instances) {
+        return Collections.nCopies(instances, config);
+    }
+
+    @Override
+    public final void stop() {}
+}

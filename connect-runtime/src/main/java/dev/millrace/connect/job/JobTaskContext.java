@@ -1,0 +1,40 @@
+package dev.millrace.connect.job;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+/** The services of the worker for an instance of a job. Warnings that the instance's threads log appear in its status. */
+public interface JobTaskContext {
+
+    /** Returns the address of the worker's cluster. */
+    String bootstrapServers();
+
+    /**
+     * Returns the worker's client settings, such as TLS and login, that a job's config lacks.
+     *
+     * @param config the complete config, without {@link AbstractJobConnector#CONFIG_PREFIX}
+     * @return no settings if any client of the job has another address
+     */
+    Map<String, String> clientSettings(Map<?, ?> config);
+
+    /** Returns the worker's schema registry. The URL may contain a password. */
+    String schemaRegistryUrl();
+
+    /** Returns the local files of {@link AbstractJobConnector#CODE}, in its order. */
+    List<Path> code();
+
+    /**
+     * Returns the folder for the state of all jobs. A job uses the subfolder that {@link AbstractJobConnector#APPLICATION_ID} names, which the
+     * worker removes some time after the job has left.
+     */
+    Path stateDir();
+
+    /**
+     * Returns the budget for state memory that all jobs of the worker share.
+     *
+     * @param create makes the budget from the worker's bytes, for the first job that asks
+     */
+    <T> T stateMemory(Class<T> type, LongFunction<T> create);
+}

@@ -1,0 +1,54 @@
+package dev.millrace.connect.worker;
+
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.job.JobState;
+import dev.millrace.connect.worker.job.WorkerJobContext;
+import dev.millrace.connect.worker.job.WorkerJobTask;
+import dev.millrace.connect.worker.supervision.TaskThread;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * Starts the instances of jobs, on their tasks' threads.
+ *
+ * @param code returns the local files for digests
+ */
+record JobFactory(WorkerConfig config, Clients clients, JobState state, Function<List<String>, List<Path>> code) {
+
+    /** @param held receives the resources to close after the task */
+    WorkerTask start(
+            AbstractJobTask task,
+            Map<String, String> taskConfig,
+            Clients.Owner owner,
+            TaskThread thread,
+            List<AutoCloseable> held) {
+        Map<String, String> refusals = clients.refusalsOfJob(owner);
+        if (!refusals.isEmpty()) {
+            throw new ConnectException("Client settings of job " + owner.task().connector() + " are refused: "
+                    + String.join("; ", refusals.values()));
+        }
+        held.add(state.use(taskConfig.getOrDefault(AbstractJobConnector.APPLICATION_ID, "")));
+        List<String> digests = ConnectorDefinition.list(taskConfig.get(AbstractJobConnector.CODE));
+        task.initialize(new WorkerJobContext(
+                config.jobClients(),
+                state,
+                config.schemaRegistryUrl(),
+                digests.isEmpty() ? List.of() : code.apply(digests)));
+        thread.onAbandon(task::abandon);
+        boolean paused = task.setPaused(thread.pauseWanted());
+        try {
+            task.start(taskConfig);
+        } catch (RuntimeException | Error e) {
+            task.stop();
+            throw e;
+        }
+        thread.onJobStarted(task);
+        return new WorkerJobTask(task, paused);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.millrace.connect.worker.job;
+
+import dev.millrace.connect.job.JobTaskContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+/** The worker's services for one instance of a job. Any thread. */
+public record WorkerJobContext(JobClients clients, JobState state, String schemaRegistryUrl, List<Path> code)
+        implements JobTaskContext {
+
+    @Override
+    public String bootstrapServers() {
+        return clients.bootstrapServers();
+    }
+
+    @Override
+    public Map<String, String> clientSettings(Map<?, ?> config) {
+        return clients.settings(config);
+    }
+
+    @Override
+    public Path stateDir() {
+        return state.directory();
+    }
+
+    @Override
+    public <T> T stateMemory(Class<T> type, LongFunction<T> create) {
+        return state.memory(type, create);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.millrace.pipeline.job;
+
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.streams.Job;
+import dev.millrace.streams.JobContext;
+import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.UncaughtExceptionHandler;
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.kafka.KafkaJob;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * The application of a job of either API, not yet started.
+ *
+ * @param close closes the application within a timeout
+ */
+record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobInspection inspection) {
+
+    /**
+     * Creates a job from its class. Call it with the job's loader as the thread's, since settings may name classes such as serdes.
+     *
+     * @throws PipelineException when the class is missing or no job, or when its settings are wrong
+     */
+    static BuiltJob of(JobConfig job, ClassLoader classes, JobEnvironment environment) {
+        String subject = "job " + job.name() + ": ";
+        try {
+            Class<?> type = Class.forName(job.className(), true, classes);
+            if (Job.class.isAssignableFrom(type)) {
+                return of((Job) type.getConstructor().newInstance(), job, environment);
+            }
+            if (KafkaJob.class.isAssignableFrom(type)) {
+                return KafkaJobs.build((KafkaJob) type.getConstructor().newInstance(), job, environment);
+            }
+            throw new PipelineException(subject + job.className() + " does not implement " + Job.class.getName()
+                    + " or " + KafkaJob.class.getName());
+        } catch (ClassNotFoundException e) {
+            throw new PipelineException(
+                    subject + "no class " + job.className()
+                            + " in the job's code: correct class: or classpath:, or build the job",
+                    e);
+        } catch (IllegalArgumentException | KafkaException | TopologyException e) {
+            throw new PipelineException(subject + e.getMessage(), e);
+        } catch (LinkageError e) {
+            throw new PipelineException(
+                    subject + job.className() + " can't be loaded (" + e + "): add what it needs to classpath:", e);
+        } catch (ReflectiveOperationException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new PipelineException(
+                    subject + job.className() + " can't be made: it needs a public constructor without "
+                            + "arguments that does not fail (" + cause + ")",
+                    cause);
+        } catch (RuntimeException e) {
+            StackTraceElement place = Stream.of(e.getStackTrace())
+                    .filter(frame -> frame.getClassName().equals(job.className()))
+                    .findFirst()
+                    .orElseThrow(() -> e);
+            throw new PipelineException("job " + job.name() + " failed at " + place + ": " + e, e);
+        }
+    }
+
+    private static BuiltJob of(Job instance, JobConfig job, JobEnvironment environment) {
+        JobContext context = environment.context(job);
+        Topology topology = instance.build(context);
+        Map<String, Object> config = environment.config(job);
+        environment.complete(config, context);
+        var application = new StreamsApplication(topology, config);
+        application.setUncaughtExceptionHandler(replacingThreads(job.threadReplacementsMax()));
+        var topics = new JobTopics(
+                topology.sourceTopics(),
+                List.of(),
+                topology.sinkTopics(),
+                topology.tableTopics(),
+                topology.globalTopics(),
+                application.topics().watermarkPlan().mergesInputs());
+        return new BuiltJob(
+                application,
+                application::close,
+                new JobInspection(
+                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.topics()));
+    }
+
+    /** Without a limit on the replacements, a job also waits for its input topics without a limit. */
+    private static UncaughtExceptionHandler replacingThreads(int replacementsMax) {
+        var failures = new AtomicInteger();
+        return error -> replacementsMax < 0 || failures.incrementAndGet() <= replacementsMax
+                ? UncaughtExceptionHandler.DEFAULT.handle(error)
+                : UncaughtExceptionHandler.Response.SHUTDOWN_CLIENT;
+    }
+}

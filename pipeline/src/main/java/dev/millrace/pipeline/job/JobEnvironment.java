@@ -1,0 +1,62 @@
+package dev.millrace.pipeline.job;
+
+import dev.millrace.streams.JobContext;
+import dev.millrace.streams.StreamsConfig;
+import dev.millrace.streams.config.KnownKeys;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Completes a job's config for the place where it runs.
+ *
+ * @param clientSettings returns the client settings that a config lacks
+ * @param registryUrl the schema registry of a job that names none
+ */
+record JobEnvironment(
+        String bootstrapServers,
+        Function<Map<?, ?>, Map<String, String>> clientSettings,
+        String registryUrl,
+        Path stateDir) {
+
+    /** For a job that is never started. The serde keeps the schemas of this URL in memory. */
+    static final JobEnvironment NOWHERE =
+            new JobEnvironment("127.0.0.1:0", config -> Map.of(), "mock://check", Path.of("state"));
+
+    /** Short, so that the other instances soon take over from a killed one. */
+    private static final int SESSION_TIMEOUT_MS = 6_000;
+
+    /** The time in which a job finds topics that other parts of its pipeline create. */
+    private static final int METADATA_AGE_MS_MAX = 3_000;
+
+    JobContext context(JobConfig job) {
+        Map<String, Object> serdeSettings = KnownKeys.forSerdes(job.config());
+        serdeSettings.putIfAbsent(KnownKeys.SCHEMA_REGISTRY_URL, registryUrl);
+        return new JobContext(job.name(), job.settings(), serdeSettings);
+    }
+
+    /** Returns the config with which a job builds its topology. It has no credentials of the worker. */
+    Map<String, Object> config(JobConfig job) {
+        Map<String, Object> config = new HashMap<>();
+        config.put(StreamsConfig.STATE_DIR_CONFIG, stateDir.toString());
+        config.put("consumer.session.timeout.ms", SESSION_TIMEOUT_MS);
+        config.put("consumer.heartbeat.interval.ms", SESSION_TIMEOUT_MS / 3);
+        config.put("metadata.max.age.ms", METADATA_AGE_MS_MAX);
+        config.putAll(job.config());
+        config.put(StreamsConfig.APPLICATION_ID_CONFIG, job.applicationId());
+        config.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+        return config;
+    }
+
+    /**
+     * Adds the client settings, and the registry of the default serdes. Call it after the job has built its topology: the job may have changed
+     * the address, or use a registry of its own when the config names none.
+     */
+    void complete(Map<? super String, Object> config, JobContext context) {
+        config.putAll(clientSettings.apply(config));
+        config.putIfAbsent(
+                KnownKeys.SCHEMA_REGISTRY_URL,
+                context.serdeSettings().getOrDefault(KnownKeys.SCHEMA_REGISTRY_URL, registryUrl));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.millrace.pipeline.job;
+
+import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.streams.plan.TopicLayout;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * The properties of a job's topology.
+ *
+ * @param holdsResults whether an operator holds results back until the input ends
+ * @param hasBackfills whether an added operator may have to process the rows of a table
+ * @param layout all topics of the topology, with the internal ones
+ */
+public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasBackfills, TopicLayout layout) {
+
+    /** The job's start repeats the lines of these loggers in the worker's log. */
+    private static final List<String> LIBRARIES = List.of("org.apache.kafka.streams", "dev.millrace.streams.kafka");
+
+    /**
+     * Builds a job's topology and checks its settings, without brokers.
+     *
+     * @throws PipelineException in one line that begins with the job's name, when the class is missing or no job, or a setting is wrong
+     */
+    public static JobInspection of(JobConfig job, ClassLoader classes) {
+        if (!JobConfig.isValidApplicationId(job.applicationId())) {
+            throw new PipelineException("job " + job.name() + ": no topic can be called '" + job.applicationId()
+                    + "': choose at most 200 letters from a to z, digits, '.', '_' and '-'");
+        }
+        Map<Logger, Level> levels = new HashMap<>();
+        for (String library : LIBRARIES) {
+            Logger logger = Logger.getLogger(library);
+            levels.put(logger, logger.getLevel());
+            logger.setLevel(Level.OFF);
+        }
+        try (ContextClassLoader ignored = ContextClassLoader.use(classes)) {
+            BuiltJob built = BuiltJob.of(job, classes, JobEnvironment.NOWHERE);
+            built.close().accept(Duration.ZERO);
+            return built.inspection();
+        } finally {
+            levels.forEach(Logger::setLevel);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.millrace.pipeline.job;
+
+import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.JobFigures.Phase;
+import dev.millrace.streams.ApplicationState;
+import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.StreamsMetrics;
+import dev.millrace.streams.runtime.StreamThread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the figures of a job's instance from its application. Any thread. */
+final class JobMeter {
+    private final StreamsApplication application;
+    private volatile boolean hasJoined;
+
+    JobMeter(StreamsApplication application) {
+        this.application = application;
+    }
+
+    JobFigures read() {
+        StreamsMetrics metrics = application.metrics();
+        List<StreamThread> threads = application.threads();
+        Set<String> missing = application.missingInputTopics();
+        Phase phase = phase(metrics, missing);
+        return new JobFigures(
+                phase,
+                List.copyOf(missing),
+                metrics.consumed(),
+                metrics.processed(),
+                metrics.produced(),
+                new JobFigures.Dropped(metrics.droppedLate(), metrics.droppedUnmatched(), metrics.droppedInvalid()),
+                metrics.failed(),
+                phase == Phase.PROCESSING ? lag(threads) : null,
+                threads.size(),
+                !threads.stream().allMatch(StreamThread::waitsForRecords),
+                warnings(metrics));
+    }
+
+    private Phase phase(StreamsMetrics metrics, Set<String> missing) {
+        boolean running = application.state() == ApplicationState.RUNNING
+                && !application.threads().isEmpty();
+        boolean restoring = metrics.restoreRemaining() > 0;
+        if (running || restoring) {
+            hasJoined = true;
+            return running ? Phase.PROCESSING : Phase.RESTORING;
+        }
+        if (!missing.isEmpty()) {
+            return Phase.WAITING;
+        }
+        return hasJoined ? Phase.REBALANCING : Phase.STARTING;
+    }
+
+    private static @Nullable Long lag(List<StreamThread> threads) {
+        long sum = 0;
+        for (StreamThread thread : threads) {
+            long lag = thread.lag();
+            if (lag < 0) {
+                return null;
+            }
+            sum += lag;
+        }
+        return sum;
+    }
+
+    private static List<String> warnings(StreamsMetrics metrics) {
+        List<String> lines = new ArrayList<>();
+        if (metrics.droppedLate() > 0) {
+            lines.add("Late records were dropped: raise the grace period of the windows, or read them with onLate()");
+        }
+        if (metrics.droppedUnmatched() > 0) {
+            lines.add(
+                    "A join dropped unmatched records: check their keys, use leftJoin(), or read them with onUnmatched()");
+        }
+        if (metrics.droppedInvalid() > 0) {
+            lines.add("Records without a key, a value or a valid time were dropped: "
+                    + "set the key with selectKey() or groupBy(), or filter them out");
+        }
+        if (metrics.threadsReplaced() > 0) {
+            lines.add("A thread failed and was replaced: see the log for the cause");
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,137 @@
+package dev.millrace.pipeline.job;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.job.JobTaskContext;
+import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.code.JobClassLoader;
+import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.config.StateSettings;
+import dev.millrace.streams.disk.MemoryBudget;
+import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.runtime.StreamThread;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one instance of a streams job on a worker, with a class loader of its own. */
+public final class JobTask extends AbstractJobTask {
+
+    /** The worker limits the time of a stop, and then abandons the task. */
+    private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
+
+    private @Nullable JobTaskContext context;
+    private @Nullable URLClassLoader classes;
+    private boolean paused;
+
+    private volatile @Nullable BuiltJob job;
+    private volatile @Nullable JobMeter meter;
+    private volatile boolean abandoned;
+
+    @Override
+    public void initialize(JobTaskContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void start(Map<String, String> taskConfig) {
+        JobTaskContext worker = requireNonNull(context);
+        JobConfig config = JobConfig.of(taskConfig);
+        var environment = new JobEnvironment(
+                worker.bootstrapServers(), worker::clientSettings, worker.schemaRegistryUrl(), worker.stateDir());
+        classes = JobClassLoader.of(worker.code());
+        // The job's threads inherit the loader.
+        try (ContextClassLoader ignored = ContextClassLoader.use(classes)) {
+            BuiltJob built = BuiltJob.of(config, classes, environment);
+            StreamsApplication application = built.application();
+            meter = new JobMeter(application);
+            job = built;
+            if (!config.config().containsKey(StateSettings.MEMORY_MAX_BYTES)) {
+                application.shareMemory(worker.stateMemory(
+                        MemoryBudget.class,
+                        bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory())));
+            }
+            application.setPaused(paused);
+            if (!abandoned) {
+                application.start();
+            }
+        } catch (PipelineException | StreamsException e) {
+            throw new ConnectException(e.getMessage(), e);
+        }
+    }
+
+    private StreamsApplication application() {
+        return requireNonNull(job).application();
+    }
+
+    @Override
+    public boolean setPaused(boolean wanted) {
+        boolean changed = wanted != paused;
+        paused = wanted;
+        if (job == null) {
+            return wanted;
+        }
+        if (changed) {
+            application().setPaused(wanted);
+            requestCommit();
+        }
+        return wanted && application().threads().stream().noneMatch(StreamThread::owesCommit);
+    }
+
+    @Override
+    public void requireNoFailure() {
+        boolean ended = application().state().ended();
+        Throwable failure = application().failure();
+        if (failure != null) {
+            boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
+            throw new ConnectException(explainsItself ? failure.getMessage() : failure.toString(), failure);
+        }
+        if (ended) {
+            throw new ConnectException("The job's threads have ended: see the worker's log for the cause");
+        }
+    }
+
+    @Override
+    public JobFigures figures() {
+        return requireNonNull(meter).read();
+    }
+
+    @Override
+    public void requestCommit() {
+        application().threads().forEach(StreamThread::requestCommit);
+    }
+
+    @Override
+    public void stop() {
+        try (URLClassLoader ignored = classes) {
+            BuiltJob built = job;
+            if (built != null) {
+                built.close().accept(FOREVER);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The jars of a job can't be closed", e);
+        }
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = true;
+        BuiltJob built = job;
+        if (built != null) {
+            built.application().abandon();
+        }
+    }
+
+    @Override
+    public String version() {
+        return JobConnector.VERSION;
+    }
+}
