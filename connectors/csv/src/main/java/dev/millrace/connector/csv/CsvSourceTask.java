@@ -48,6 +48,8 @@ public class CsvSourceTask extends SourceTask {
     private @Nullable FileQueue queue;
     private @Nullable FileRecords current;
     private volatile boolean idle;
+    private volatile long remainingRecords = -1;
+    private long recordsRead;
     private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
 
@@ -83,6 +85,12 @@ public class CsvSourceTask extends SourceTask {
                         metrics.metricName(
                                 "caught-up", "1 when all files are read to their end, else 0.", new LinkedHashMap<>()),
                         (Gauge<Integer>) (metric, nowMs) -> idle ? 1 : 0);
+                metrics.addMetric(
+                        metrics.metricName(
+                                "records-remaining",
+                                "An estimate of the unread records, or -1.",
+                                new LinkedHashMap<>()),
+                        (Gauge<Long>) (metric, nowMs) -> remainingRecords);
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
@@ -108,6 +116,8 @@ public class CsvSourceTask extends SourceTask {
                 files.cleanUp();
             }
             read(files, typed.batchSize(), batch);
+            recordsRead += batch.size();
+            remainingRecords = files.remainingRecords(recordsRead, current);
         } catch (IOException e) {
             throw new ConnectException(
                     "can't read " + (current == null ? "the next file" : current.path()) + ": " + e, e);

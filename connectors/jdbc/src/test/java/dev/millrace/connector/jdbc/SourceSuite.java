@@ -122,6 +122,21 @@ abstract class SourceSuite extends SourceFixture {
     }
 
     @Test
+    void estimates_the_rows_that_remain_of_a_copy() {
+        sql("create table orders (id int primary key)");
+        for (int id = 0; id < 30; id++) {
+            sql("insert into orders values (" + id + ")");
+        }
+        sql(url.matches("jdbc:(mariadb|mysql):.*") ? "analyze table orders" : "analyze");
+        source.set("mode=bulk", "poll.interval.ms=-1", "batch.max.rows=1", "table.whitelist=orders")
+                .start()
+                .read(5);
+        assertThat(source.remainingRecords()).as("the task reads ahead").isBetween(22L, 26L);
+        source.readAll();
+        assertThat(source.remainingRecords()).isZero();
+    }
+
+    @Test
     void names_the_row_in_the_offset_that_ends_a_round() {
         sql("create table orders (id int primary key)", "insert into orders values (6), (7)");
         SourceRecord last =

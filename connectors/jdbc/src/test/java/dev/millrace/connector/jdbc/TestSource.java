@@ -106,6 +106,11 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
         return metrics.metric(metrics.metricName("topics", "plugins")).metricValue();
     }
 
+    long remainingRecords() {
+        return (Long) metrics.metric(metrics.metricName("records-remaining", "plugins"))
+                .metricValue();
+    }
+
     boolean isCaughtUp() {
         return metrics.metric(metrics.metricName("caught-up", "plugins"))
                 .metricValue()

@@ -97,6 +97,10 @@ public final class CsvFile implements Closeable {
         }
     }
 
+    long unreadBytes() throws IOException {
+        return bytes.unread();
+    }
+
     private static ConnectException damaged(Path path, IOException e) {
         return new ConnectException(
                 path + " is compressed, and damaged or incomplete: " + e.getMessage() + "; copy it again", e);

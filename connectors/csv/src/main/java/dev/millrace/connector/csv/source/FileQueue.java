@@ -5,6 +5,7 @@ import dev.millrace.connector.csv.source.config.InputFiles;
 import dev.millrace.connector.csv.source.file.FileId;
 import dev.millrace.connector.csv.source.file.FileLook;
 import dev.millrace.connector.csv.source.offset.Delivery;
+import dev.millrace.connector.csv.source.offset.FilePosition;
 import dev.millrace.connector.csv.source.offset.KnownFile;
 import dev.millrace.connector.csv.source.offset.KnownFiles;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
@@ -46,6 +47,7 @@ public final class FileQueue {
     private final FinishedFiles finished;
 
     private final ColumnWarnings warnings = new ColumnWarnings(LOG::warn);
+    private final RemainingRecords remaining = new RemainingRecords();
     private final Queue<KnownFile> waiting = new ArrayDeque<>();
     /** The types of columns, which are kept from file to file. */
     private final Map<String, FoundType> types = new HashMap<>();
@@ -89,7 +91,10 @@ public final class FileQueue {
         register.match(all, looks, file -> mine.contains(file.path()));
         for (FileLook look : looks) {
             if (mine.remove(look.path())) {
-                waiting.add(Objects.requireNonNull(register.at(look.path())));
+                KnownFile file = Objects.requireNonNull(register.at(look.path()));
+                FilePosition position = file.position();
+                waiting.add(file);
+                remaining.plan(look.path(), look.bytes() - (position == null ? 0 : position.offset()));
             }
         }
         mine.forEach(gone -> waiting.add(KnownFile.unread(gone, FileId.NONE)));
@@ -185,6 +190,7 @@ public final class FileQueue {
     private void close(FileRecords records, boolean hasFailed) throws IOException {
         register.put(records.known(!hasFailed));
         records.close();
+        remaining.finish(records.path());
         if (config.cleanup().isOn()) {
             finished.add(records.finished(hasFailed));
         }
@@ -206,6 +212,17 @@ public final class FileQueue {
             throw error;
         }
         LOG.error("can't be read and is set aside: file={} error={}", file, error.getMessage());
+    }
+
+    /** Estimates the records after those that the task has read; -1 without an estimate, as for files that it follows. */
+    public long remainingRecords(long recordsRead, @Nullable FileRecords open) throws IOException {
+        if (config.follow()) {
+            return -1;
+        }
+        if (open == null) {
+            return waiting.isEmpty() ? 0 : -1;
+        }
+        return remaining.estimate(recordsRead, open.path(), open.unreadBytes());
     }
 
     /** Returns whether there is a folder for files that can't be read. */

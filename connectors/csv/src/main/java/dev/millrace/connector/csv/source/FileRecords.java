@@ -143,6 +143,10 @@ public final class FileRecords implements Closeable {
         return bytes;
     }
 
+    long unreadBytes() throws IOException {
+        return file.unreadBytes();
+    }
+
     public Path path() {
         return look.path();
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
@@ -38,6 +39,7 @@ public final class JdbcSourceTask extends SourceTask {
     private volatile @Nullable Thread reader;
     private volatile @Nullable Session session;
     private volatile Supplier<String> topics = () -> "";
+    private volatile LongSupplier remainingRows = () -> -1;
 
     @Override
     public String version() {
@@ -62,6 +64,10 @@ public final class JdbcSourceTask extends SourceTask {
                 metrics.addMetric(
                         metrics.metricName("topics", "The topics of the tables, with commas.", new LinkedHashMap<>()),
                         (Gauge<String>) (config, nowMs) -> topics.get());
+                metrics.addMetric(
+                        metrics.metricName(
+                                "records-remaining", "An estimate of the unread rows, or -1.", new LinkedHashMap<>()),
+                        (Gauge<Long>) (config, nowMs) -> queue.isCaughtUp() ? 0 : remainingRows.getAsLong());
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
@@ -89,6 +95,7 @@ public final class JdbcSourceTask extends SourceTask {
                     new ScanFactory(config, relations, heap, context.offsetStorageReader(), queue::put, clock);
             TableDiscovery discovery = new TableDiscovery(config, relations, factory);
             topics = discovery::topics;
+            remainingRows = factory::remainingRows;
             ScanScheduler scheduler = new ScanScheduler(config, database, discovery, clock);
             long pauseMs = 0;
             while (!queue.awaitClose(pauseMs)) {

@@ -42,6 +42,7 @@ final class ScanFactory {
     private final Consumer<List<SourceRecord>> batches;
     private final InstantSource clock;
     private final Instant taskStart;
+    private final RemainingRows remaining = new RemainingRows();
 
     /** Ahead of the stored offsets, for a table that disappears and comes back. */
     private final Map<Map<String, ?>, Map<String, ?>> sentOffsets = new HashMap<>();
@@ -100,6 +101,9 @@ final class ScanFactory {
                 batchRows,
                 new RecordBatches(config.topics.of(relation.table()), plan, keys, batchRows, this::send));
         if (plan.kind() instanceof ScanPlan.Bulk bulk) {
+            if (bulk.intervalMs() == Scan.ONCE && cursor.position().completedAtMs() == null) {
+                remaining.expect(config.topics.of(relation.table()), relations.estimateRows(relation));
+            }
             return new BulkScan(cursor, !plan.key().isEmpty(), bulk.intervalMs(), clock);
         }
         String name = relation.toString();
@@ -113,6 +117,11 @@ final class ScanFactory {
         Watermark watermark = new IncrementingWatermark(name, rows, ((ScanPlan.Incrementing) plan.kind()).keepsRows());
         int delayMs = config.getInt(SourceSettings.INCREMENTING_DELAY_MS);
         return new IncrementalScan(name, cursor, watermark, () -> barrier(true, delayMs), intervalMs, clock);
+    }
+
+    /** Estimates the unread rows of the tables that are read once; -1 without an estimate. Any thread. */
+    long remainingRows() {
+        return remaining.estimate();
     }
 
     private TransactionBarrier barrier(boolean writersOnly, long delayMs) {
@@ -135,5 +144,6 @@ final class ScanFactory {
         SourceRecord last = batch.get(batch.size() - 1);
         sentOffsets.put(last.sourcePartition(), last.sourceOffset());
         batches.accept(batch);
+        remaining.onSent(last.topic(), batch.size());
     }
 }

@@ -32,4 +32,7 @@ public interface FileBytes extends Closeable {
 
     /** Returns whether rows can be added to the file. */
     boolean mayGrow();
+
+    /** Returns the bytes on the disk that the channel of {@link #from} has not reached. */
+    long unread() throws IOException;
 }

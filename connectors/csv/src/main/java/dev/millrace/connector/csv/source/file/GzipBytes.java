@@ -69,6 +69,11 @@ final class GzipBytes implements FileBytes {
     }
 
     @Override
+    public long unread() throws IOException {
+        return channel.size() - channel.position();
+    }
+
+    @Override
     public boolean mayGrow() {
         return false;
     }

@@ -29,6 +29,11 @@ record PlainBytes(FileChannel channel) implements FileBytes {
     }
 
     @Override
+    public long unread() throws IOException {
+        return channel.size() - channel.position();
+    }
+
+    @Override
     public boolean mayGrow() {
         return true;
     }

@@ -122,4 +122,9 @@ final class H2SourceDialect implements SourceDialect {
         Matcher found = RUNNING_CODE.matcher(query.toUpperCase(Locale.ROOT));
         return found.find() ? found.group() : null;
     }
+
+    @Override
+    public boolean countsQuickly() {
+        return true;
+    }
 }

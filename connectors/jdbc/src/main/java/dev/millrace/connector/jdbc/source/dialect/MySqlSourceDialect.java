@@ -210,4 +210,9 @@ final class MySqlSourceDialect implements SourceDialect {
                   SELECT 1 FROM information_schema.USER_PRIVILEGES
                   WHERE PRIVILEGE_TYPE = 'PROCESS' AND REPLACE(GRANTEE, '''', '') = CURRENT_USER())""";
     }
+
+    @Override
+    public String rowEstimateQuery() {
+        return "SELECT table_rows FROM information_schema.tables WHERE table_schema = ? AND table_name = ? AND table_rows IS NOT NULL";
+    }
 }

@@ -159,4 +159,11 @@ final class PostgresSourceDialect implements SourceDialect {
     public String hiddenTransactionsQuery() {
         return "SELECT 'the server is a standby; connect to the primary' WHERE pg_is_in_recovery()";
     }
+
+    /** A table that was never analyzed has only the figure of the activity statistics. */
+    @Override
+    public String rowEstimateQuery() {
+        return "SELECT GREATEST(c.reltuples::bigint, pg_stat_get_live_tuples(c.oid)) FROM pg_class c"
+                + " JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = ? AND c.relname = ? AND c.relkind IN ('r', 'm')";
+    }
 }

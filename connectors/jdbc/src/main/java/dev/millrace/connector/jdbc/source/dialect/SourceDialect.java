@@ -124,6 +124,16 @@ public interface SourceDialect {
         return null;
     }
 
+    /** Returns a query for the database's estimate of a table's rows, or null. The parameters are schema and table. */
+    default @Nullable String rowEstimateQuery() {
+        return null;
+    }
+
+    /** Returns whether counting a table's rows takes a small part of the time to read them. */
+    default boolean countsQuickly() {
+        return false;
+    }
+
     /** Returns whether {@link #read} can return {@link SpecialDate#ZERO}. */
     default boolean hasZeroDates() {
         return false;

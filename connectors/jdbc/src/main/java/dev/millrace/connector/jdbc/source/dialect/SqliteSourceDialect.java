@@ -147,4 +147,9 @@ final class SqliteSourceDialect implements SourceDialect {
     public @Nullable String hiddenTransactionsQuery() {
         return null;
     }
+
+    @Override
+    public boolean countsQuickly() {
+        return true;
+    }
 }

@@ -19,10 +19,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds and describes the relations of a database. */
 public record Relations(Session session, Dialect dialect) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Relations.class);
 
     private static final Set<String> SYSTEM_SCHEMAS =
             Set.of("information_schema", "pg_catalog", "mysql", "performance_schema", "sys");
@@ -85,6 +90,29 @@ public record Relations(Session session, Dialect dialect) {
         String sql = dialect.quote(table);
         return new Relation(
                 table, sql, columns(Relation.from(table, sql), required), primaryKey, enums, parents, rowId(table));
+    }
+
+    /** Returns the approximate number of a table's rows; -1 for a query, or if the database has no cheap answer. */
+    public long estimateRows(Relation relation) {
+        TableName table = relation.table();
+        String estimate = session.dialect().rowEstimateQuery();
+        Sql query;
+        if (table != null && session.dialect().countsQuickly()) {
+            query = Sql.of("SELECT COUNT(*)" + relation.from());
+        } else if (table != null && estimate != null && table.parts().size() == 2) {
+            query = new Sql(estimate, List.copyOf(table.parts()));
+        } else {
+            return -1;
+        }
+        try {
+            return session.query(query, rows -> rows.next() ? rows.getLong(1) : -1);
+        } catch (JdbiException e) {
+            LOG.debug(
+                    "The rows of {} can't be estimated: {}",
+                    relation,
+                    session.database().explain(e));
+            return -1;
+        }
     }
 
     private @Nullable String rowId(TableName table) {
