@@ -46,18 +46,27 @@ public record Declaration(
         Places places = pipeline.places();
         List<DeclaredConnector> connectors = new ArrayList<>();
         pipeline.connectors().forEach((name, config) -> {
+            List<String> path = List.of("connectors", name);
             Map<String, Integer> lines = new HashMap<>();
-            config.keySet().forEach(key -> lines.put(key, places.line(List.of("connectors", name, key))));
+            Map<String, String> keys = new HashMap<>();
+            config.keySet().forEach(key -> lines.put(key, places.line(YamlFile.with(path, key))));
+            places.origins().forEach((generated, typed) -> {
+                if (generated.size() == 3 && generated.subList(0, 2).equals(path)) {
+                    lines.put(generated.get(2), places.line(typed));
+                    keys.put(generated.get(2), new Place(places, typed).toString());
+                }
+            });
             connectors.add(new DeclaredConnector(
                     name,
-                    name,
+                    places.origins().getOrDefault(path, path).get(1),
                     config,
                     TargetState.RUNNING,
                     places.file(),
-                    places.line(List.of("connectors", name)),
-                    lines));
+                    places.line(path),
+                    lines,
+                    keys));
         });
-        boolean named = places.lines().containsKey(List.of("name"));
+        boolean named = places.has("name");
         return new Declaration(
                 named ? pipeline.name() : null, Kind.PIPELINE, List.copyOf(connectors), pipeline, List.of(), List.of());
     }

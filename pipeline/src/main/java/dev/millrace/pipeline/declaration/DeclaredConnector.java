@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.pipeline.PipelineException;
@@ -8,6 +9,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A connector as a file declares it.
@@ -17,6 +20,7 @@ import java.util.Optional;
  * @param initialState the state in which the connector is created
  * @param line the first line of the declaration
  * @param lines the line of each setting that the file contains
+ * @param keys for each setting of the short form, the key that the user typed
  */
 public record DeclaredConnector(
         String name,
@@ -25,7 +29,22 @@ public record DeclaredConnector(
         TargetState initialState,
         Path file,
         int line,
-        Map<String, Integer> lines) {
+        Map<String, Integer> lines,
+        Map<String, String> keys) {
+
+    private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
+
+    /** Creates a connector whose settings the user typed. */
+    public DeclaredConnector(
+            String name,
+            String label,
+            Map<String, String> config,
+            TargetState initialState,
+            Path file,
+            int line,
+            Map<String, Integer> lines) {
+        this(name, label, config, initialState, file, line, lines, Map.of());
+    }
 
     public DeclaredConnector {
         // No URL can address these names.
@@ -38,6 +57,38 @@ public record DeclaredConnector(
     /** Returns the line of a setting, or that of the connector when the file lacks the setting. */
     public int lineOf(String setting) {
         return lines.getOrDefault(setting, line);
+    }
+
+    /** Returns the name under which an item of a list setting has a line and a key of its own. */
+    public static String item(String setting, String item) {
+        return setting + "[" + item + "]";
+    }
+
+    /** Returns the line that a problem is about. A message about an item of a list quotes that item first. */
+    public int lineOf(Problem problem) {
+        return lineOf(subject(problem));
+    }
+
+    /** Returns a problem's message; in the short form, with the key that the user typed in place of the setting. */
+    public String describe(Problem problem) {
+        String key = keys.get(subject(problem));
+        if (key == null) {
+            return problem.message();
+        }
+        // A transformation names its setting without the prefix.
+        String setting = Pattern.quote(problem.setting());
+        String ownName = Pattern.quote(problem.setting().replaceFirst("^transforms\\.[^.]+\\.", ""));
+        boolean isDefault = key.matches("(sources|sinks)\\." + Pattern.quote(label));
+        return key + ": "
+                + (isDefault
+                        ? problem.message()
+                        : problem.message().replaceFirst("^(" + setting + "|" + ownName + "): ", ""));
+    }
+
+    private String subject(Problem problem) {
+        Matcher quoted = QUOTED.matcher(problem.message());
+        String item = quoted.find() ? item(problem.setting(), quoted.group(1)) : "";
+        return keys.containsKey(item) ? item : problem.setting();
     }
 
     /** Returns the place of a setting as {@code file:line}. */

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.connect.worker.WorkerConfig;
-import dev.millrace.pipeline.PipelineException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,18 +26,14 @@ public enum Format {
         this.text = text;
     }
 
-    /**
-     * Reads the key's value.
-     *
-     * @param where the place of the key, for the message
-     */
-    static Format of(@Nullable String value, String where) {
+    static Format of(Entry entry) {
+        String value = entry.text();
         for (Format format : values()) {
             if (format.text.equalsIgnoreCase(value == null ? "" : value.strip())) {
                 return format;
             }
         }
-        throw new PipelineException(where + ": format: '" + value + "' is neither avro nor json");
+        throw entry.place().error("'" + value + "' is neither avro nor json");
     }
 
     /** Returns the value in a file; empty for {@link #UNSET}. */
@@ -51,7 +46,7 @@ public enum Format {
      *
      * @param registryUrl the pipeline's schema registry; null for the worker's
      */
-    void applyTo(Map<String, String> config, @Nullable String registryUrl) {
+    public void applyTo(Map<String, String> config, @Nullable String registryUrl) {
         for (String converter : CONVERTERS) {
             if (this == AVRO) {
                 config.putIfAbsent(converter, DefaultRegistry.AVRO_CONVERTER);

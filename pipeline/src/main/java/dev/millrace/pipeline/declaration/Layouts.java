@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ record Layouts(Path own, List<Path> shared) {
      *
      * @param where the key that names the layout, for messages
      */
-    Map<String, String> read(String layout, String where, Map<String, String> values) {
+    Map<String, String> read(String layout, Place where, Map<String, String> values) {
         List<Path> candidates = new ArrayList<>();
         candidates.add(own.resolve(layout));
         candidates.add(own.resolve(layout + ".yaml"));
@@ -34,23 +35,22 @@ record Layouts(Path own, List<Path> shared) {
                 return read(candidate, values);
             }
         }
-        throw new PipelineException(where + ": no layout '" + layout + "'" + Variables.nearest(layout, names())
-                + "; known ones: " + String.join(", ", names()));
+        throw where.error("no layout '" + layout + "'" + Variables.nearest(layout, names()) + "; known ones: "
+                + String.join(", ", names()));
     }
 
     private static Map<String, String> read(Path layout, Map<String, String> values) {
-        if (!(YamlFile.read(layout, path -> true) instanceof ObjectNode settings)) {
-            throw new PipelineException(layout + ": a layout is a flat map of connector settings");
+        var places = new Places(layout, new HashMap<>());
+        if (!(YamlFile.read(layout, path -> true, places.lines()) instanceof ObjectNode settings)) {
+            throw new PipelineException(places.at() + ": a layout is a flat map of connector settings");
         }
         Map<String, String> flat = new LinkedHashMap<>();
         settings.properties().forEach(setting -> {
+            Place place = places.place(setting.getKey());
             if (setting.getValue().isContainerNode()) {
-                throw new PipelineException(
-                        layout + ": " + setting.getKey() + ": a layout is a flat map of connector settings");
+                throw place.error("a layout is a flat map of connector settings");
             }
-            flat.put(
-                    setting.getKey(),
-                    Variables.fill(setting.getValue().asText(), values, layout + ": " + setting.getKey()));
+            flat.put(setting.getKey(), Variables.fill(setting.getValue().asText(), values, place));
         });
         return flat;
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param jobs by name
  * @param errors the handling of failed records
  * @param show the queries to print at the end
+ * @param shortForm empty in the pipeline of a plan
  */
 public record Pipeline(
         String name,
@@ -34,7 +35,55 @@ public record Pipeline(
         Map<String, Job> jobs,
         Errors errors,
         List<View> show,
-        Places places) {
+        Places places,
+        ShortForm shortForm) {
+
+    /**
+     * The sections {@code sources:} and {@code sinks:}.
+     *
+     * @param registryUrl the pipeline's schema registry; null for the worker's
+     */
+    public record ShortForm(
+            List<Source> sources,
+            List<Sink> sinks,
+            @Nullable String registryUrl) {
+
+        public static final ShortForm NONE = new ShortForm(List.of(), List.of(), null);
+
+        public boolean isEmpty() {
+            return sources.isEmpty() && sinks.isEmpty();
+        }
+    }
+
+    /** Creates a pipeline without the short form. */
+    public Pipeline(
+            String name,
+            Path directory,
+            Map<String, String> variables,
+            boolean finite,
+            Format format,
+            List<Path> classPath,
+            Map<String, Topic> topics,
+            Map<String, Map<String, String>> connectors,
+            Map<String, Job> jobs,
+            Errors errors,
+            List<View> show,
+            Places places) {
+        this(
+                name,
+                directory,
+                variables,
+                finite,
+                format,
+                classPath,
+                topics,
+                connectors,
+                jobs,
+                errors,
+                show,
+                places,
+                ShortForm.NONE);
+    }
 
     /**
      * A topic to create.

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,23 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a pipeline file: checks its keys, fills in variables, and merges layouts into the connectors that name one. The
- * connector's own settings win over the layout's.
- */
+/** A pipeline file before its variables have their values. */
 public final class PipelineFile {
 
     /** The file name that is looked for in a folder. */
     public static final String NAME = "pipeline.yaml";
 
-    /** The key of a connector that runs only if this value is not empty: {@code run.if: ${variable}}. */
-    private static final String CONDITION = "run.if";
-
-    /** The key of a connector that runs only if this value is empty. */
-    private static final String NEGATED_CONDITION = "run.unless";
-
     /** The sections and keys with maps of settings, in addition to connectors. */
-    private static final Set<String> SETTINGS_OF = Set.of("topics config", "jobs config", "jobs settings");
+    private static final Set<String> SETTINGS_OF =
+            Set.of("topics config", "jobs config", "jobs settings", "sources config", "sinks config");
 
     private final Path file;
     private final Path directory;
@@ -51,8 +41,8 @@ public final class PipelineFile {
                 Objects.requireNonNullElse(file.toAbsolutePath().normalize().getParent(), Path.of("/"));
         this.layouts = new Layouts(directory, layoutDirectories);
         this.tree = tree;
-        this.variables = declaredVariables(tree.get("variables"));
-        this.name = nameIn(tree);
+        this.variables = declaredVariables(root(tree).get("variables"));
+        this.name = nameIn(root(tree).get("name"));
     }
 
     /**
@@ -70,7 +60,8 @@ public final class PipelineFile {
         }
         Map<List<String>, Integer> lines = new HashMap<>();
         if (!(YamlFile.read(file, PipelineFile::holdsSettings, lines) instanceof ObjectNode tree)) {
-            throw new PipelineException(file + ": empty: a pipeline has at least one of topics:, connectors:, jobs:");
+            throw new PipelineException(
+                    file + ":1: empty, or no map: a pipeline has sources: and sinks:, connectors:, jobs: or topics:");
         }
         return new PipelineFile(file, layoutDirectories, tree, lines);
     }
@@ -92,8 +83,8 @@ public final class PipelineFile {
         return tree.deepCopy();
     }
 
-    private String at(List<String> path) {
-        return places.at(path.toArray(String[]::new));
+    private Entry root(JsonNode node) {
+        return new Entry(places.place(), node);
     }
 
     /** Returns the name in the file, or that of its folder. */
@@ -101,17 +92,18 @@ public final class PipelineFile {
         return name;
     }
 
-    private String nameIn(ObjectNode tree) {
-        if (tree.hasNonNull("name")) {
-            String given = tree.get("name").asText();
-            TopicNames.requirePart(given, file + ": name: '" + given + "'");
+    private String nameIn(Entry entry) {
+        String given = entry.text();
+        if (given != null) {
+            TopicNames.requirePart(given, entry.place().at() + ": name: '" + given + "'");
             return given;
         }
         if (directory.getFileName() == null) {
             return "pipeline";
         }
         String folder = directory.getFileName().toString();
-        TopicNames.requirePart(folder, file + ": name: is not set, and the folder's name '" + folder + "'");
+        TopicNames.requirePart(
+                folder, entry.place().at() + ": name: is not set, and the folder's name '" + folder + "'");
         return folder;
     }
 
@@ -120,23 +112,12 @@ public final class PipelineFile {
         return variables;
     }
 
-    private Map<String, @Nullable String> declaredVariables(@Nullable JsonNode declared) {
-        Map<String, @Nullable String> names = new LinkedHashMap<>();
-        if (declared == null || declared.isNull()) {
-            return names;
+    private static Map<String, @Nullable String> declaredVariables(Entry declared) {
+        Map<String, @Nullable String> defaults = new LinkedHashMap<>();
+        for (Entry variable : declared.entries("{input: orders.csv}")) {
+            defaults.put(variable.name(), variable.text());
         }
-        if (!declared.isObject()) {
-            throw new PipelineException(file + ": variables: a map of names and defaults is expected");
-        }
-        declared.properties().forEach(variable -> {
-            if (variable.getValue().isContainerNode()) {
-                throw new PipelineException(file + ": variables." + variable.getKey() + ": a default is a plain value");
-            }
-            names.put(
-                    variable.getKey(),
-                    variable.getValue().isNull() ? null : variable.getValue().asText());
-        });
-        return names;
+        return defaults;
     }
 
     /**
@@ -151,68 +132,15 @@ public final class PipelineFile {
         ObjectNode filled = tree.deepCopy();
         filled.remove("variables");
         filled.remove("tests");
-        fill(filled, List.of(), values);
-        PipelineKeys bound = PipelineKeys.in(this::at, filled);
-        Format format = Format.of(bound.format(), at(List.of("format")));
-        String registryUrl = isEmpty(bound.registryUrl()) ? null : bound.registryUrl();
-
-        Map<String, Pipeline.Topic> topics = new LinkedHashMap<>();
-        orEmpty(bound.topics()).forEach((name, topic) -> {
-            TopicNames.require(name, at(List.of("topics", name)) + ": topics: '" + name + "'");
-            topics.put(name, topic(topic));
-        });
-        Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
-        orEmpty(bound.connectors()).forEach((name, config) -> {
-            if (config == null) {
-                throw new PipelineException(at(List.of("connectors", name)) + ": connectors." + name
-                        + " is empty: indent its settings below it");
-            }
-            if (holds(config.get(CONDITION)) && isEmpty(config.get(NEGATED_CONDITION))) {
-                Map<String, String> complete = connector(name, config, values);
-                format.applyTo(complete, registryUrl);
-                connectors.put(name, complete);
-            }
-        });
-        Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
-        orEmpty(bound.jobs()).forEach((name, job) -> jobs.put(name, job(name, job, registryUrl)));
-        if (topics.isEmpty() && connectors.isEmpty() && jobs.isEmpty()) {
-            throw new PipelineException(file + ": nothing to run: declare topics:, connectors: or jobs:");
-        }
-        List<Pipeline.View> show = new ArrayList<>();
-        for (PipelineKeys.View view : bound.show() == null ? List.<PipelineKeys.View>of() : bound.show()) {
-            if (holds(view.condition())) {
-                show.add(view(view, connectors));
-            }
-        }
-        return new Pipeline(
-                name(),
-                directory,
-                Map.copyOf(values),
-                Boolean.TRUE.equals(bound.finite()),
-                format,
-                (bound.classpath() == null ? List.<String>of() : bound.classpath())
-                        .stream().map(directory::resolve).toList(),
-                topics,
-                connectors,
-                jobs,
-                errors(bound.errors()),
-                List.copyOf(show),
-                places);
-    }
-
-    private static boolean holds(@Nullable String condition) {
-        return condition == null || !condition.isBlank();
-    }
-
-    private static boolean isEmpty(@Nullable String value) {
-        return value == null || value.isBlank();
+        fill(filled, places.place(), values);
+        return new Sections(root(filled), directory, layouts, values).pipeline(name);
     }
 
     private Map<String, String> values(Map<String, String> settings, Map<String, String> given) {
         Map<String, @Nullable String> defaults = variables;
         for (String name : new TreeSet<>(settings.keySet())) {
             if (!defaults.containsKey(name)) {
-                throw new PipelineException(file + ": --set " + name + ": no such variable"
+                throw new PipelineException(places.at("variables") + ": --set " + name + ": no such variable"
                         + Variables.nearest(name, defaults.keySet()) + "; this pipeline has "
                         + (defaults.isEmpty() ? "none" : String.join(", ", defaults.keySet())));
             }
@@ -222,125 +150,24 @@ public final class PipelineFile {
         defaults.forEach((name, value) -> {
             if (!settings.containsKey(name)) {
                 if (value == null) {
-                    throw new PipelineException(
-                            file + ": variable '" + name + "' has no default: pass --set " + name + "=…");
+                    throw new PipelineException(places.at("variables", name) + ": variable '" + name
+                            + "' has no default: pass --set " + name + "=…");
                 }
-                values.put(name, Variables.fill(value, values, at(List.of("variables", name)) + ": variables." + name));
+                values.put(name, Variables.fill(value, values, places.place("variables", name)));
             }
         });
         return values;
     }
 
-    private void fill(JsonNode node, List<String> path, Map<String, String> values) {
+    private static JsonNode fill(JsonNode node, Place place, Map<String, String> values) {
         if (node instanceof ObjectNode object) {
-            object.properties().forEach(field -> {
-                List<String> place = YamlFile.with(path, field.getKey());
-                if (field.getValue() instanceof TextNode text) {
-                    field.setValue(TextNode.valueOf(
-                            Variables.fill(text.textValue(), values, at(place) + ": " + field.getKey())));
-                } else {
-                    fill(field.getValue(), place, values);
-                }
-            });
+            object.properties()
+                    .forEach(field -> field.setValue(fill(field.getValue(), place.child(field.getKey()), values)));
         } else if (node instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
-                List<String> place = YamlFile.with(path, Integer.toString(i));
-                if (array.get(i) instanceof TextNode text) {
-                    array.set(i, TextNode.valueOf(Variables.fill(text.textValue(), values, at(place))));
-                } else {
-                    fill(array.get(i), place, values);
-                }
+                array.set(i, fill(array.get(i), place.child(Integer.toString(i)), values));
             }
         }
-    }
-
-    private static Pipeline.Topic topic(PipelineKeys.@Nullable Topic topic) {
-        return topic == null
-                ? new Pipeline.Topic(null, null, Map.of())
-                : new Pipeline.Topic(
-                        topic.partitions(),
-                        topic.replicationFactor(),
-                        topic.config() == null ? Map.of() : Map.copyOf(topic.config()));
-    }
-
-    private Map<String, String> connector(String name, Map<String, String> config, Map<String, String> values) {
-        Map<String, String> complete = new LinkedHashMap<>();
-        String layout = config.get("layout");
-        if (layout != null) {
-            complete.putAll(layouts.read(
-                    layout, at(List.of("connectors", name, "layout")) + ": connectors." + name + ".layout", values));
-        }
-        complete.putAll(config);
-        complete.remove("layout");
-        complete.remove(CONDITION);
-        complete.remove(NEGATED_CONDITION);
-        complete.put("name", name);
-        if (!complete.containsKey("connector.class")) {
-            throw new PipelineException(
-                    at(List.of("connectors", name)) + ": connectors." + name + ": connector.class is missing");
-        }
-        return complete;
-    }
-
-    private Pipeline.Job job(String name, PipelineKeys.@Nullable Job job, @Nullable String registryUrl) {
-        if (job == null || (job.className() == null && job.source() == null)) {
-            throw new PipelineException(at(List.of("jobs", name)) + ": jobs." + name
-                    + ": class is missing: name the job's Java file in source:, or its class in class:");
-        }
-        int instances = Objects.requireNonNullElse(job.instances(), 1);
-        if (instances < 1) {
-            throw new PipelineException(places.at("jobs", name, "instances") + ": jobs." + name + ".instances is "
-                    + instances + ": set it to 1 or more");
-        }
-        TopicNames.requirePart(name, file + ": jobs: '" + name + "'");
-        Map<String, String> config = new HashMap<>(orEmpty(job.config()));
-        if (registryUrl != null) {
-            config.putIfAbsent(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
-        }
-        return new Pipeline.Job(
-                job.className(),
-                job.source() == null ? null : directory.resolve(job.source()),
-                instances,
-                Map.copyOf(config),
-                Map.copyOf(orEmpty(job.settings())));
-    }
-
-    private Pipeline.Errors errors(PipelineKeys.@Nullable Errors errors) {
-        if (errors == null) {
-            return new Pipeline.Errors(false, List.of());
-        }
-        String tolerance = Objects.requireNonNullElse(errors.tolerance(), "none");
-        if (!tolerance.equals("none") && !tolerance.equals("all")) {
-            throw new PipelineException(at(List.of("errors", "tolerance")) + ": errors.tolerance: '" + tolerance
-                    + "' is neither none nor all");
-        }
-        return new Pipeline.Errors(
-                tolerance.equals("all"),
-                errors.deadLetterTopics() == null ? List.of() : List.copyOf(errors.deadLetterTopics()));
-    }
-
-    private Pipeline.View view(PipelineKeys.View view, Map<String, Map<String, String>> connectors) {
-        if (view.url() == null || view.query() == null) {
-            throw new PipelineException(file + ": show: each entry needs connection.url and query");
-        }
-        var resolved = new Pipeline.View(
-                view.title() == null ? view.query() : view.title(),
-                view.url(),
-                view.user(),
-                view.password(),
-                view.query(),
-                view.intervalMs());
-        if (view.intervalMs() != null && view.intervalMs() < 1) {
-            throw new PipelineException(file + ": show: interval.ms is " + view.intervalMs() + ": set it to 1 or more");
-        }
-        if (view.intervalMs() != null && connectors.values().stream().noneMatch(resolved::sharesDatabaseWith)) {
-            throw new PipelineException(
-                    file + ": show: interval.ms needs a sink with the same connection.url: copy it from there");
-        }
-        return resolved;
-    }
-
-    private static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
-        return map == null ? Map.of() : map;
+        return node.isTextual() ? TextNode.valueOf(Variables.fill(node.textValue(), values, place)) : node;
     }
 }

@@ -1,114 +1,78 @@
 package dev.millrace.pipeline.declaration;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.pipeline.PipelineException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/** The keys of a pipeline file except the variables, which are read first. */
-record PipelineKeys(
-        @Nullable String name,
-        @Nullable String description,
-        @Nullable Boolean finite,
-        @Nullable String format,
-        @JsonProperty("schema.registry.url") @Nullable String registryUrl,
-        @Nullable List<String> classpath,
-        @Nullable Map<String, @Nullable Topic> topics,
-        @Nullable Map<String, Map<String, String>> connectors,
-        @Nullable Map<String, Job> jobs,
-        @Nullable Errors errors,
-        @Nullable List<View> show,
-        @Nullable JsonNode tests) {
+/** The keys of each map in a pipeline file, and the remedies for other keys. The JSON Schema in config/ has the same. */
+enum PipelineKeys {
+    FILE(
+            "{name: orders}",
+            "name description variables finite format schema.registry.url classpath topics sources connectors jobs"
+                    + " sinks errors show tests"),
+    TOPIC("{partitions: 4}", "partitions replication.factor config"),
+    SOURCE("{path: orders.csv}", "path url type topic tables key follow cursor where select config run.if run.unless"),
+    SINK("{url: \"jdbc:sqlite:report.db\"}", "path url type from table where select config run.if run.unless"),
+    JOB("{source: Sales.java}", "source class instances config settings"),
+    ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
+    VIEW(
+            "{connection.url: URL, query: SQL}",
+            "title connection.url connection.user connection.password query run.if interval.ms");
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private final String example;
+    private final String names;
 
-    record Topic(
-            @Nullable Integer partitions,
-            @JsonProperty("replication.factor") @Nullable Short replicationFactor,
-            @Nullable Map<String, String> config) {}
+    PipelineKeys(String example, String names) {
+        this.example = example;
+        this.names = names;
+    }
 
-    record Job(
-            @JsonProperty("class") @Nullable String className,
-            @Nullable String source,
-            @Nullable Integer instances,
-            @Nullable Map<String, String> config,
-            @Nullable Map<String, String> settings) {}
+    List<String> names() {
+        return List.of(names.split(" "));
+    }
 
-    record Errors(
-            @Nullable String tolerance,
-            @JsonProperty("dead.letter.topics") @Nullable List<String> deadLetterTopics) {}
-
-    record View(
-            @Nullable String title,
-            @JsonProperty("connection.url") @Nullable String url,
-            @JsonProperty("connection.user") @Nullable String user,
-            @JsonProperty("connection.password") @Nullable String password,
-            @Nullable String query,
-            @JsonProperty("run.if") @Nullable String condition,
-            @JsonProperty("interval.ms") @Nullable Long intervalMs) {}
-
-    /**
-     * Reads the keys.
-     *
-     * @throws PipelineException naming the unknown key, or the key with a wrong value
-     */
-    static PipelineKeys in(Function<List<String>, String> place, ObjectNode tree) {
-        try {
-            return MAPPER.treeToValue(tree, PipelineKeys.class);
-        } catch (UnrecognizedPropertyException e) {
-            var known = new TreeSet<String>();
-            if (e.getKnownPropertyIds() != null) {
-                e.getKnownPropertyIds().forEach(id -> known.add(id.toString()));
-            }
-            throw new PipelineException(
-                    place.apply(path(e)) + ": unknown key '" + where(e) + "'"
-                            + Variables.nearest(e.getPropertyName(), known) + "; known here: "
-                            + String.join(", ", known),
-                    e);
-        } catch (JsonProcessingException e) {
-            String where = e instanceof JsonMappingException mapping ? where(mapping) + ": " : "";
-            throw new PipelineException(
-                    place.apply(e instanceof JsonMappingException mapping ? path(mapping) : List.of()) + ": " + where
-                            + inOneLine(e),
-                    e);
+    /** Returns the remedy for a single value or a list in place of this map. */
+    String remedyForValue(String name) {
+        if (names().contains(name)) {
+            return "put it below the name of a " + noun() + ", and indent it further";
         }
+        return "write a map, such as " + example;
     }
 
-    private static List<String> path(JsonMappingException e) {
-        return e.getPath().stream()
-                .map(step -> Objects.requireNonNullElse(step.getFieldName(), Integer.toString(step.getIndex())))
-                .toList();
+    /** Returns the exception for a key that the map at a place can't have. */
+    PipelineException unknown(Place map, String key) {
+        // Without a blank after its colon, a key runs into its value, which may hold a password.
+        String word = key.split(":", 2)[0];
+        return new PipelineException(map.child(key).at() + ": unknown key '"
+                + String.join(".", map.child(word).path()) + "'"
+                + (word.equals(key) ? remedy(map, key) : ": put a blank after its colon"));
     }
 
-    private static String where(JsonMappingException e) {
-        var path = new StringBuilder();
-        for (JsonMappingException.Reference reference : e.getPath()) {
-            if (reference.getFieldName() != null) {
-                path.append(path.isEmpty() ? "" : ".").append(reference.getFieldName());
-            } else {
-                path.append('[').append(reference.getIndex()).append(']');
-            }
+    private String remedy(Place map, String key) {
+        if (map.path().size() == 2 && FILE.names().contains(map.name())) {
+            return ": if " + map.name() + ": begins a section, remove the blanks before it";
         }
-        return path.toString();
+        boolean isEndpoint = this == SOURCE || this == SINK;
+        if (isEndpoint && (this == SOURCE ? SINK : SOURCE).names().contains(key) && !key.startsWith("table")) {
+            return ": move it to a " + (this == SOURCE ? SINK : SOURCE).noun();
+        }
+        String nearest = Variables.nearest(key, names());
+        if (nearest.isEmpty()
+                && this == FILE
+                && Stream.of(SOURCE, SINK, JOB).anyMatch(keys -> keys.names().contains(key))) {
+            return ": indent it below the name of its source, job or sink";
+        }
+        if (nearest.isEmpty() && this != FILE && FILE.names().contains(key)) {
+            return ": move it to the top level, without blanks before it";
+        }
+        if (nearest.isEmpty() && key.contains(".") && names().contains("config")) {
+            return ": put it under config:";
+        }
+        return nearest + "; known here: " + String.join(", ", names());
     }
 
-    private static String inOneLine(JsonProcessingException e) {
-        // The parser's message without its excerpts of the file, which are indented.
-        return e.getOriginalMessage()
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith(" "))
-                .map(String::strip)
-                .collect(Collectors.joining(": "));
+    private String noun() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

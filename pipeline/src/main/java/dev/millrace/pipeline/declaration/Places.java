@@ -8,19 +8,35 @@ import java.util.Map;
  * The lines of a file's keys.
  *
  * @param lines by the path of keys and list indexes
+ * @param origins for each path that the short form has generated, the path that the user typed
  */
-public record Places(Path file, Map<List<String>, Integer> lines) {
+public record Places(Path file, Map<List<String>, Integer> lines, Map<List<String>, List<String>> origins) {
+
+    public Places(Path file, Map<List<String>, Integer> lines) {
+        this(file, lines, Map.of());
+    }
+
     /** Returns the line of a path, or that of its nearest parent in the file. */
     public int line(List<String> path) {
-        Integer line = lines.get(path);
+        List<String> typed = origins.getOrDefault(path, path);
+        Integer line = lines.get(typed);
         if (line != null) {
             return line;
         }
-        return path.isEmpty() ? 1 : line(path.subList(0, path.size() - 1));
+        return typed.isEmpty() ? 1 : line(typed.subList(0, typed.size() - 1));
     }
 
     /** Returns the place of a path as {@code file:line}. */
     public String at(String... path) {
         return file + ":" + line(List.of(path));
+    }
+
+    /** Returns whether the file has a key. */
+    public boolean has(String... path) {
+        return lines.containsKey(List.of(path));
+    }
+
+    public Place place(String... path) {
+        return new Place(this, List.of(path));
     }
 }

@@ -42,12 +42,15 @@ public final class TransformCases {
         test.map(List.of("name", "connector", "input", "expect"));
         TestNode name = test.required("connector");
         DeclaredConnector connector = connectors.stream()
-                .filter(declared -> declared.name().equals(name.text()))
+                .filter(declared ->
+                        declared.label().equals(name.text()) || declared.name().equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.error("no connector '" + name.text() + "'"
                         + Variables.nearest(
                                 name.text(),
-                                connectors.stream().map(DeclaredConnector::name).toList())));
+                                connectors.stream()
+                                        .map(DeclaredConnector::label)
+                                        .toList())));
         return new TransformCase(
                 test.required("name").text(),
                 test.where(),

@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.plugin.NearestName;
-import dev.millrace.pipeline.PipelineException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -11,13 +10,13 @@ import java.util.regex.Pattern;
  * Fills in {@code ${name}} and {@code ${name:-default}}. {@code $${…}} is a literal {@code ${…}}. References to config
  * providers, such as {@code ${env:HOME}}, stay as they are.
  */
-final class Variables {
+public final class Variables {
 
     private static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\{([A-Za-z][A-Za-z0-9._-]*)(?::-([^}]*))?}");
 
     private Variables() {}
 
-    static String fill(String text, Map<String, String> values, String where) {
+    static String fill(String text, Map<String, String> values, Place where) {
         Matcher matcher = REFERENCE.matcher(text);
         var filled = new StringBuilder();
         while (matcher.find()) {
@@ -26,7 +25,12 @@ final class Variables {
         return matcher.appendTail(filled).toString();
     }
 
-    private static String replacement(Matcher matcher, Map<String, String> values, String where) {
+    /** Returns the text that a file has for a value: without anything that counts as a variable. */
+    public static String escape(String value) {
+        return REFERENCE.matcher(value).replaceAll("\\$$0");
+    }
+
+    private static String replacement(Matcher matcher, Map<String, String> values, Place where) {
         if (!matcher.group(1).isEmpty()) {
             return matcher.group().substring(1);
         }
@@ -38,13 +42,13 @@ final class Variables {
         if (matcher.group(3) != null) {
             return matcher.group(3);
         }
-        throw new PipelineException(where + ": no variable '" + name + "'" + nearest(name, values.keySet())
+        throw where.error("no variable '" + name + "'" + nearest(name, values.keySet())
                 + "; declare it under variables:, pass --set " + name + "=…, or write $${" + name
                 + "} for the text itself");
     }
 
     /** Returns a hint at the most similar known name, or an empty text. */
-    static String nearest(String name, Collection<String> known) {
+    public static String nearest(String name, Collection<String> known) {
         return NearestName.of(name, known)
                 .map(near -> " (did you mean '" + near + "'?)")
                 .orElse("");

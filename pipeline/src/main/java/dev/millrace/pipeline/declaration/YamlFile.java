@@ -8,7 +8,6 @@ import dev.millrace.pipeline.PipelineException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -49,15 +48,11 @@ final class YamlFile {
     /**
      * Returns the tree in a file; null if the file is empty.
      *
+     * @param lines receives the line of each path of keys and list indexes
      * @param holdsSettings whether the map at a path of keys holds settings. There an empty value, {@code ~} and {@code
      *     null} are text; elsewhere they mean null
      * @throws PipelineException naming the file, the line and the cause
      */
-    static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings) {
-        return read(file, holdsSettings, new HashMap<>());
-    }
-
-    /** Reads the tree, and adds the line of each path of keys and list indexes to a map. */
     static @Nullable JsonNode read(Path file, Predicate<List<String>> holdsSettings, Map<List<String>, Integer> lines) {
         try {
             var options = new LoaderOptions();
@@ -65,8 +60,7 @@ final class YamlFile {
             Node root = new Yaml(options).compose(new StringReader(TextFile.read(file)));
             return root == null ? null : new YamlFile(file, holdsSettings, lines).value(root, List.of());
         } catch (MarkedYAMLException e) {
-            String context = e.getContext() == null ? "" : e.getContext() + ": ";
-            throw new PipelineException(at(file, e.getProblemMark()) + ": not YAML: " + context + e.getProblem(), e);
+            throw new PipelineException(at(file, e.getProblemMark()) + ": not YAML: " + YamlMistakes.describe(e), e);
         } catch (YAMLException e) {
             throw new PipelineException(
                     file + ": not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
@@ -75,7 +69,7 @@ final class YamlFile {
 
     private JsonNode value(Node node, List<String> path) {
         if (path.size() > DEPTH_MAX) {
-            throw new PipelineException(at(file, node.getStartMark()) + ": an alias contains itself");
+            throw new PipelineException(at(file, node.getStartMark()) + ": an alias contains itself: remove it");
         }
         if (node instanceof MappingNode mapping) {
             return map(mapping, path);
@@ -98,7 +92,8 @@ final class YamlFile {
         ObjectNode map = JsonNodeFactory.instance.objectNode();
         for (NodeTuple entry : mapping.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw new PipelineException(at(file, entry.getKeyNode().getStartMark()) + ": a key is plain text");
+                throw new PipelineException(at(file, entry.getKeyNode().getStartMark())
+                        + ": a key is no plain text: put a value with ${...} in quotes");
             }
             if (map.has(key.getValue())) {
                 throw new PipelineException(

@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.plan;
 
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -23,6 +25,8 @@ public final class Planner {
      * @throws PipelineException with the place of the first mistake
      */
     public static Plan plan(Declaration declaration, Predicate<String> jobs) {
-        return new Plan(declaration, Map.of());
+        Pipeline pipeline = declaration.pipeline();
+        return new Plan(
+                pipeline == null ? declaration : Declaration.of(ShortForm.expand(pipeline, Map.of())), Map.of());
     }
 }

@@ -177,7 +177,7 @@ class PipelineFileTest {
             Files.createDirectories(folder.resolve("layouts"));
             Files.writeString(folder.resolve("layouts/deep.yaml"), "a: {b: c}");
             assertThatThrownBy(() -> resolve("connectors: {s: {connector.class: Csv, layout: deep}}"))
-                    .hasMessageContaining("deep.yaml: a: a layout is a flat map");
+                    .hasMessageContaining("deep.yaml:1: a: a layout is a flat map");
         }
     }
 

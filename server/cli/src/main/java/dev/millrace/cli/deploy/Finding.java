@@ -18,17 +18,21 @@ public record Finding(
         String message) {
     private static final Pattern PLACED = Pattern.compile("(?s)(.*?):(\\d{1,9}): (.*)");
 
+    private static final Pattern SHORT_FORM = Pattern.compile("(sources|sinks)\\.");
+
     public static Finding of(Problem problem, List<DeclaredConnector> declared) {
         Optional<DeclaredConnector> source = declared.stream()
                 .filter(connector -> connector.name().equals(problem.connector()))
                 .findFirst();
         return new Finding(
                 source.map(connector -> connector.file().toString()).orElse(null),
-                source.map(connector -> connector.lineOf(problem.setting())).orElse(null),
+                source.map(connector -> connector.lineOf(problem)).orElse(null),
                 problem.blocks() ? "error" : "warning",
                 problem.connector(),
                 problem.setting(),
-                problem.message().replaceAll("\\s*\\R\\s*", " "));
+                source.map(connector -> connector.describe(problem))
+                        .orElse(problem.message())
+                        .replaceAll("\\s*\\R\\s*", " "));
     }
 
     /** Returns the finding for a reader's error, which may start with {@code file:line}. */
@@ -45,7 +49,9 @@ public record Finding(
 
     /** Returns the line in the form that compilers print and editors read. */
     public String text() {
-        return (file == null ? "" : file + ":" + line + ": ") + severity + ": "
-                + (connector.isEmpty() ? "" : connector + ": ") + message;
+        // A message of the short form begins with the typed key, which names the part.
+        boolean namesPart = connector.isEmpty() || SHORT_FORM.matcher(message).lookingAt();
+        return (file == null ? "" : file + ":" + line + ": ") + severity + ": " + (namesPart ? "" : connector + ": ")
+                + message;
     }
 }

@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
@@ -115,11 +116,13 @@ public final class PipelineRun implements AutoCloseable {
         Path home = Path.of(System.getProperty("millrace.home", "."));
         PipelineFile file = PipelineFile.read(options.pipeline(), List.of(home.resolve("config/layouts")));
         Path data = data(file.name());
-        Pipeline pipeline = file.resolve(
-                options.settings(),
-                Map.of(
-                        "data.dir", data.toAbsolutePath().normalize().toString(),
-                        "pipeline.dir", directory(options.pipeline()).toString()));
+        Pipeline pipeline = ShortForm.expand(
+                file.resolve(
+                        options.settings(),
+                        Map.of(
+                                "data.dir", data.toAbsolutePath().normalize().toString(),
+                                "pipeline.dir", directory(options.pipeline()).toString())),
+                Map.of());
         PipelinePart part = PipelinePart.of(pipeline, options.only());
         boolean untilDone =
                 options.untilDone() == null ? pipeline.finite() && part.holdsAllSources() : options.untilDone();

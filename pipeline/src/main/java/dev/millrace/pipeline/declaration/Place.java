@@ -1,0 +1,42 @@
+package dev.millrace.pipeline.declaration;
+
+import dev.millrace.pipeline.PipelineException;
+import java.util.List;
+
+/**
+ * A key of a file, which may be absent.
+ *
+ * @param path the keys and list indexes that lead to it
+ */
+public record Place(Places places, List<String> path) {
+
+    public Place child(String key) {
+        return new Place(places, YamlFile.with(path, key));
+    }
+
+    public boolean exists() {
+        return places.lines().containsKey(path);
+    }
+
+    /** Returns the last key of the path. */
+    public String name() {
+        return path.get(path.size() - 1);
+    }
+
+    /** Returns the place as {@code file:line}. */
+    public String at() {
+        return places.file() + ":" + places.line(path);
+    }
+
+    /** Returns the exception for a mistake here. The text has the cause and the remedy. */
+    public PipelineException error(String text) {
+        return new PipelineException(at() + ": " + this + ": " + text);
+    }
+
+    /** Returns the keys with dots. The line tells the items of a list apart. */
+    @Override
+    public String toString() {
+        boolean isItem = path.size() > 1 && name().matches("[0-9]+");
+        return String.join(".", isItem ? path.subList(0, path.size() - 1) : path);
+    }
+}

@@ -1,0 +1,262 @@
+package dev.millrace.pipeline.declaration;
+
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.pipeline.PipelineException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the sections of a pipeline file whose variables are filled in. */
+final class Sections {
+
+    /** The key of a part that runs only if this value is not empty: {@code run.if: ${variable}}. */
+    private static final String CONDITION = "run.if";
+
+    /** The key of a part that runs only if this value is empty. */
+    private static final String NEGATED_CONDITION = "run.unless";
+
+    private static final String LAYOUT = "layout";
+
+    private final Entry root;
+    private final Path directory;
+    private final Layouts layouts;
+    private final Map<String, String> variables;
+
+    Sections(Entry root, Path directory, Layouts layouts, Map<String, String> variables) {
+        this.root = root.with(PipelineKeys.FILE);
+        this.directory = directory;
+        this.layouts = layouts;
+        this.variables = variables;
+    }
+
+    Pipeline pipeline(String name) {
+        Format format = Format.of(root.get("format"));
+        String registryUrl = root.get("schema.registry.url").word();
+        Map<String, Map<String, String>> connectors = connectors(format, registryUrl);
+        var shortForm = new Pipeline.ShortForm(sources(), sinks(), registryUrl);
+        var pipeline = new Pipeline(
+                name,
+                directory,
+                Map.copyOf(variables),
+                Boolean.TRUE.equals(root.get("finite").flag()),
+                format,
+                root.get("classpath").texts().stream()
+                        .map(path -> resolve(root.get("classpath"), path))
+                        .toList(),
+                topics(),
+                connectors,
+                jobs(registryUrl),
+                errors(root.get("errors").with(PipelineKeys.ERRORS)),
+                views(connectors, shortForm),
+                root.place().places(),
+                shortForm);
+        if (pipeline.topics().isEmpty()
+                && connectors.isEmpty()
+                && pipeline.jobs().isEmpty()
+                && shortForm.isEmpty()) {
+            throw new PipelineException(
+                    root.place().at() + ": nothing to run: declare sources: and sinks:, connectors:, jobs: or topics:");
+        }
+        return pipeline;
+    }
+
+    private Map<String, Pipeline.Topic> topics() {
+        Map<String, Pipeline.Topic> topics = new LinkedHashMap<>();
+        for (Entry topic : root.get("topics").entries("{orders: {partitions: 4}}")) {
+            TopicNames.require(topic.name(), quoted(topic));
+            topic.with(PipelineKeys.TOPIC);
+            Long partitions = countOrDefault(topic.get("partitions"), Integer.MAX_VALUE);
+            Long replicas = countOrDefault(topic.get("replication.factor"), Short.MAX_VALUE);
+            topics.put(
+                    topic.name(),
+                    new Pipeline.Topic(
+                            partitions == null ? null : partitions.intValue(),
+                            replicas == null ? null : replicas.shortValue(),
+                            Map.copyOf(topic.get("config").settings())));
+        }
+        return topics;
+    }
+
+    /** Kafka takes -1 for the broker's default. */
+    private static @Nullable Long countOrDefault(Entry count, long max) {
+        return Objects.equals(count.number(max), -1L) ? null : count.positive(max);
+    }
+
+    private Map<String, Map<String, String>> connectors(Format format, @Nullable String registryUrl) {
+        Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
+        for (Entry connector : parts("connectors", "{orders: {connector.class: NAME}}")) {
+            connector.entries("{connector.class: NAME}");
+            if (runs(connector)) {
+                Map<String, String> config = withLayout(connector);
+                config.remove(CONDITION);
+                config.remove(NEGATED_CONDITION);
+                config.put("name", connector.name());
+                if (!config.containsKey("connector.class")) {
+                    throw connector.place().error("connector.class is missing: name the plugin to run");
+                }
+                format.applyTo(config, registryUrl);
+                connectors.put(connector.name(), config);
+            }
+        }
+        return connectors;
+    }
+
+    private List<Source> sources() {
+        List<Source> sources = new ArrayList<>();
+        for (Entry source : parts("sources", "{orders: {path: orders.csv}}")) {
+            if (runs(source.with(PipelineKeys.SOURCE))) {
+                String topic = source.get("topic").word();
+                if (topic != null) {
+                    TopicNames.require(topic, source.get("topic").place().at() + ": topic: '" + topic + "'");
+                }
+                sources.add(new Source(
+                        endpoint(source),
+                        topic,
+                        source.get("tables").names(),
+                        source.get("key").names(),
+                        source.get("follow").flag(),
+                        source.get("cursor").word()));
+            }
+        }
+        return List.copyOf(sources);
+    }
+
+    private List<Sink> sinks() {
+        return parts("sinks", "{report: {path: report.csv}}").stream()
+                .filter(sink -> runs(sink.with(PipelineKeys.SINK)))
+                .map(sink -> new Sink(
+                        endpoint(sink),
+                        sink.get("from").names(),
+                        sink.get("table").word()))
+                .toList();
+    }
+
+    private Endpoint endpoint(Entry part) {
+        TopicNames.requirePart(part.name(), quoted(part));
+        Map<String, String> select = new LinkedHashMap<>();
+        for (Entry field : part.get("select").entries("{total: value.count * value.price}")) {
+            select.put(field.name(), field.requiredText("write an expression, such as value.count * 2"));
+        }
+        return new Endpoint(
+                part.place(),
+                part.get("path").texts(),
+                part.get("url").word(),
+                part.get("type").word(),
+                part.get("where").word(),
+                Collections.unmodifiableMap(select),
+                Collections.unmodifiableMap(withLayout(part.get("config"))));
+    }
+
+    private Map<String, Pipeline.Job> jobs(@Nullable String registryUrl) {
+        Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
+        for (Entry job : root.get("jobs").entries("{sales: {source: Sales.java}}")) {
+            String className = job.with(PipelineKeys.JOB).get("class").word();
+            String source = job.get("source").word();
+            if (className == null && source == null) {
+                throw job.place()
+                        .error("class is missing: name the job's Java file in source:, or its class in class:");
+            }
+            TopicNames.requirePart(job.name(), quoted(job));
+            Map<String, String> config = job.get("config").settings();
+            if (registryUrl != null) {
+                config.putIfAbsent(WorkerConfig.SCHEMA_REGISTRY_URL, registryUrl);
+            }
+            Long instances = job.get("instances").positive(Integer.MAX_VALUE);
+            jobs.put(
+                    job.name(),
+                    new Pipeline.Job(
+                            className,
+                            source == null ? null : resolve(job.get("source"), source),
+                            instances == null ? 1 : instances.intValue(),
+                            Map.copyOf(config),
+                            Map.copyOf(job.get("settings").settings())));
+        }
+        return jobs;
+    }
+
+    private static Pipeline.Errors errors(Entry errors) {
+        String tolerance = Objects.requireNonNullElse(errors.get("tolerance").text(), "none");
+        if (!tolerance.equals("none") && !tolerance.equals("all")) {
+            throw errors.get("tolerance").place().error("'" + tolerance + "' is neither none nor all");
+        }
+        Entry topics = errors.get("dead.letter.topics");
+        for (String topic : topics.texts()) {
+            TopicNames.require(topic, topics.place().at() + ": " + topics.place() + ": '" + topic + "'");
+        }
+        return new Pipeline.Errors(tolerance.equals("all"), topics.texts());
+    }
+
+    private List<Pipeline.View> views(Map<String, Map<String, String>> connectors, Pipeline.ShortForm shortForm) {
+        List<Pipeline.View> views = new ArrayList<>();
+        for (Entry entry : root.get("show").items()) {
+            if (!runs(entry.with(PipelineKeys.VIEW))) {
+                continue;
+            }
+            String query = entry.get("query").requiredText("write the SELECT statement to print");
+            var view = new Pipeline.View(
+                    Objects.requireNonNullElse(entry.get("title").text(), query),
+                    entry.get("connection.url").requiredText("copy the URL of the sink"),
+                    entry.get("connection.user").text(),
+                    entry.get("connection.password").text(),
+                    query,
+                    entry.get("interval.ms").positive(Long.MAX_VALUE));
+            if (view.intervalMs() != null
+                    && connectors.values().stream().noneMatch(view::sharesDatabaseWith)
+                    && shortForm.sinks().stream()
+                            .noneMatch(sink -> view.url().equals(sink.endpoint().url()))) {
+                throw entry.get("interval.ms")
+                        .place()
+                        .error("needs a sink with the same connection.url: copy it from there");
+            }
+            views.add(view);
+        }
+        return List.copyOf(views);
+    }
+
+    private List<Entry> parts(String section, String example) {
+        List<Entry> parts = root.get(section).entries(example);
+        for (Entry part : parts) {
+            if (part.isAbsent()) {
+                throw new PipelineException(
+                        part.place().at() + ": " + part.place() + " is empty: indent its settings below it");
+            }
+        }
+        return parts;
+    }
+
+    private static boolean runs(Entry part) {
+        Entry condition = part.get(CONDITION);
+        return (condition.isAbsent() || condition.word() != null)
+                && part.get(NEGATED_CONDITION).word() == null;
+    }
+
+    /** Returns settings over those of the layout that they name. */
+    private Map<String, String> withLayout(Entry settings) {
+        Map<String, String> own = settings.settings();
+        String layout = own.remove(LAYOUT);
+        Map<String, String> complete = new LinkedHashMap<>(
+                layout == null
+                        ? Map.of()
+                        : layouts.read(layout, settings.get(LAYOUT).place(), variables));
+        complete.putAll(own);
+        return complete;
+    }
+
+    private Path resolve(Entry entry, String path) {
+        try {
+            return directory.resolve(path);
+        } catch (InvalidPathException e) {
+            throw entry.place().error("is no path (" + e.getReason() + "): rename the file, or set LC_ALL=C.UTF-8");
+        }
+    }
+
+    private static String quoted(Entry part) {
+        return part.place().at() + ": " + part.place().path().get(0) + ": '" + part.name() + "'";
+    }
+}

@@ -1,0 +1,254 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.pipeline.declaration.Endpoint;
+import dev.millrace.pipeline.declaration.Format;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Places;
+import dev.millrace.pipeline.declaration.Sink;
+import dev.millrace.pipeline.declaration.Source;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.SinkType;
+import dev.millrace.pipeline.plan.shortform.type.SourceType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.pipeline.plan.shortform.type.Types;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Expands the sources and sinks of one pipeline into its other keys. */
+public final class ShortForm {
+
+    private record SourcePart(Source source, SourceType type, Draft draft, Writer writer) {}
+
+    private final Pipeline pipeline;
+    private final Map<String, JobTopics> jobTopics;
+    private final BadRecords badRecords;
+    private final Converters converters;
+    private final Map<String, Pipeline.Topic> topics;
+    private final List<SourcePart> sources = new ArrayList<>();
+    private final List<Draft> drafts = new ArrayList<>();
+
+    private ShortForm(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
+        this.pipeline = pipeline;
+        this.jobTopics = jobTopics;
+        this.badRecords = new BadRecords(pipeline.errors());
+        this.converters = new Converters(pipeline);
+        this.topics = new LinkedHashMap<>(pipeline.topics());
+    }
+
+    /**
+     * Returns the pipeline without the short form. One that has none stays as it is.
+     *
+     * @param jobTopics by the job's name; a job whose code is not at hand is absent
+     * @throws PipelineException with the place of the first mistake
+     */
+    public static Pipeline expand(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
+        return pipeline.shortForm().isEmpty() ? pipeline : new ShortForm(pipeline, jobTopics).expand();
+    }
+
+    private Pipeline expand() {
+        PartNames.requireDistinct(pipeline);
+        pipeline.shortForm().sources().forEach(this::addSource);
+        boolean finite = isFinite();
+        Set<String> declared = new LinkedHashSet<>(topics.keySet());
+        declared.addAll(badRecords.errors().deadLetterTopics());
+        var wiring = new Wiring(pipeline, writers(), jobTopics, declared);
+        wiring.requireInputsOfJobs();
+
+        List<Subscription> readers = new ArrayList<>();
+        jobTopics.values().forEach(job -> readers.add(wiring.of(job)));
+        pipeline.connectors().forEach((name, config) -> {
+            if (Subscription.isIn(config)) {
+                Subscription subscription = Subscription.in(config, wiring.written());
+                readers.add(subscription);
+                converters.add(pipeline.places().place("connectors", name), subscription.topics());
+            }
+        });
+        for (Sink sink : pipeline.shortForm().sinks()) {
+            Subscription subscription = wiring.of(sink);
+            readers.add(subscription);
+            addSink(sink, subscription, finite);
+        }
+        sources.forEach(source -> wiring.requireRead(source.writer(), readers));
+        drafts.forEach(converters::addTo);
+        return assemble(finite, jobs());
+    }
+
+    private void addSource(Source source) {
+        SourceType type = Types.of(source);
+        Draft draft = draft(source.endpoint(), type.connectorClass());
+        type.translate(source, draft);
+        Expressions.addTo(draft);
+        Expressions.columns(source.endpoint()).forEach((column, place) -> type.requireColumn(column, place, draft));
+        badRecords.addTo(draft, type);
+        sources.add(new SourcePart(
+                source, type, draft, Writer.ofSource(source.endpoint().place(), type, draft.config())));
+    }
+
+    private void addSink(Sink sink, Subscription subscription, boolean finite) {
+        SinkType type = Types.of(sink);
+        Draft draft = draft(sink.endpoint(), type.connectorClass());
+        var input = new SinkType.Input(
+                subscription.topics(), finite, subscription.topics().stream().allMatch(read -> sources.stream()
+                        .anyMatch(source -> source.source().key().isEmpty()
+                                && source.type().name().equals("csv")
+                                && source.writer().known().contains(read))));
+        if (sink.table() != null && !input.isOneTopic()) {
+            throw sink.endpoint()
+                    .at("table")
+                    .error("names one target, but the sink reads " + input.topics() + ": name one topic in from:");
+        }
+        if (!Subscription.isIn(sink.endpoint().config())) {
+            subscription.addTo(draft);
+        }
+        type.translate(sink, input, draft);
+        Expressions.addTo(draft);
+        if (type.namesTargetsByTopic(sink)) {
+            Targets.addTo(draft, input.topics());
+        }
+        if (type.isOneFile(sink)) {
+            requireOnePartition(input.topics().get(0).start(), sink);
+        }
+        draft.set("consumer.override.isolation.level", "read_committed");
+        badRecords.addTo(draft);
+        converters.add(sink.endpoint().place(), input.topics());
+        sources.forEach(source -> connect(source, draft, type, input));
+    }
+
+    /** Refuses a sink that writes to a source's input, and makes the source check the columns that the sink reads. */
+    private static void connect(SourcePart source, Draft sink, SinkType type, SinkType.Input input) {
+        List<Topics> written = source.writer().known();
+        List<Topics> own = input.topics().stream()
+                .filter(read -> written.stream().anyMatch(read::overlaps))
+                .toList();
+        Endpoint endpoint = sink.endpoint();
+        type.conflict(sink.config(), input, source.draft().config(), own).ifPresent(remedy -> {
+            throw endpoint.at(endpoint.url() == null ? "path" : "url")
+                    .error("the sink would write to the input of "
+                            + source.writer().place() + ": " + remedy);
+        });
+        Endpoint origin = source.source().endpoint();
+        if (!written.isEmpty() && own.containsAll(written) && !origin.config().containsKey("transforms")) {
+            Expressions.columns(endpoint).forEach((column, place) -> {
+                if (!origin.select().containsKey(column)) {
+                    source.type().requireColumn(column, place, source.draft());
+                }
+            });
+        }
+    }
+
+    private void requireOnePartition(String name, Sink sink) {
+        Pipeline.Topic topic = topics.get(name);
+        if (topic != null && Objects.requireNonNullElse(topic.partitions(), 1) > 1) {
+            throw sink.endpoint()
+                    .at("path")
+                    .error("one file can't hold the " + topic.partitions() + " partitions of " + name
+                            + ": name a folder");
+        }
+        if (topic != null) {
+            topics.put(name, new Pipeline.Topic(1, topic.replicationFactor(), topic.config()));
+        }
+    }
+
+    private Draft draft(Endpoint endpoint, String connectorClass) {
+        String directory = pipeline.variables().get("pipeline.dir");
+        var draft = new Draft(
+                endpoint,
+                PartNames.onWorkers(pipeline, endpoint.name()),
+                directory == null ? pipeline.directory() : Path.of(directory));
+        draft.set("connector.class", connectorClass, endpoint.at("type"));
+        drafts.add(draft);
+        return draft;
+    }
+
+    /** Returns all writers, and declares the known topics of sources and jobs, so that an empty input has its topic. */
+    private List<Writer> writers() {
+        List<Writer> writers = new ArrayList<>();
+        sources.forEach(source -> writers.add(source.writer()));
+        for (String job : pipeline.jobs().keySet()) {
+            writers.add(Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job)));
+        }
+        writers.stream()
+                .flatMap(writer -> writer.known().stream())
+                .filter(Topics::isOne)
+                .forEach(topic -> declare(topic.start()));
+        pipeline.connectors().forEach((name, config) -> {
+            if (!Subscription.isIn(config)) {
+                writers.add(
+                        Writer.ofSource(pipeline.places().place("connectors", name), Types.ofSource(config), config));
+            }
+        });
+        writers.forEach(writer -> converters.add(writer.place(), writer.known()));
+        return writers;
+    }
+
+    private void declare(String topic) {
+        topics.putIfAbsent(topic, new Pipeline.Topic(null, null, Map.of()));
+    }
+
+    private boolean isFinite() {
+        if (pipeline.places().has("finite") || sources.isEmpty()) {
+            return pipeline.finite();
+        }
+        return sources.stream().noneMatch(source -> source.type()
+                        .follows(source.source(), source.draft().config()))
+                && pipeline.connectors().values().stream()
+                        .allMatch(config -> Subscription.isIn(config)
+                                || Types.ofSource(config).ends(config));
+    }
+
+    private Map<String, Pipeline.Job> jobs() {
+        Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
+        pipeline.jobs().forEach((name, job) -> {
+            Map<String, String> config = new HashMap<>(job.config());
+            config.putIfAbsent("processing.guarantee", "exactly_once_v2");
+            Format format = converters.ofJob(pipeline.places().place("jobs", name));
+            if (format != converters.ofPipeline()) {
+                config.putIfAbsent("format", format.text());
+            }
+            badRecords.addTo(config, PartNames.onWorkers(pipeline, name));
+            jobs.put(
+                    name,
+                    new Pipeline.Job(
+                            job.className(), job.source(), job.instances(), Map.copyOf(config), job.settings()));
+        });
+        return jobs;
+    }
+
+    private Pipeline assemble(boolean finite, Map<String, Pipeline.Job> jobs) {
+        Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
+        Map<List<String>, List<String>> origins = new HashMap<>();
+        for (Draft draft : drafts) {
+            String name = draft.connectorName();
+            connectors.put(name, draft.config());
+            origins.put(List.of("connectors", name), draft.endpoint().place().path());
+            draft.origins()
+                    .forEach((setting, place) -> origins.put(List.of("connectors", name, setting), place.path()));
+        }
+        connectors.putAll(pipeline.connectors());
+        Pipeline.Errors errors = badRecords.errors();
+        if (errors.tolerated()) {
+            errors.deadLetterTopics().forEach(topic -> topics.putIfAbsent(topic, BadRecords.TOPIC));
+        }
+        return new Pipeline(
+                pipeline.name(),
+                pipeline.directory(),
+                pipeline.variables(),
+                finite,
+                converters.ofPipeline(),
+                pipeline.classPath(),
+                topics,
+                connectors,
+                jobs,
+                errors,
+                Views.resolve(pipeline.show(), drafts),
+                new Places(pipeline.places().file(), pipeline.places().lines(), origins));
+    }
+}

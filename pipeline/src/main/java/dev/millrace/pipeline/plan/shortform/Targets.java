@@ -1,0 +1,43 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Names the tables, indexes or files of a sink after its topics. */
+final class Targets {
+
+    private Targets() {}
+
+    /** @throws PipelineException when two topics would have one target */
+    static void addTo(Draft draft, List<Topics> topics) {
+        Place from = draft.endpoint().at("from");
+        Map<String, Topics> targets = new HashMap<>();
+        for (Topics topic : topics) {
+            Topics other = topic.isOne() ? targets.put(topic.target().toLowerCase(Locale.ROOT), topic) : null;
+            if (other != null && !other.start().equals(topic.start())) {
+                throw from.error("the topics " + other + " and " + topic + " would both be written to " + topic.target()
+                        + ": give each a sink of its own, with from: and table:");
+            }
+        }
+        if (topics.stream().allMatch(topic -> topic.isOne() && topic.target().equals(topic.start()))) {
+            return;
+        }
+        String transform = draft.transform("target", "dev.millrace.connector.transforms.TargetName", from);
+        String prefixes = topics.stream()
+                .map(Topics::prefix)
+                .filter(prefix -> !prefix.isEmpty())
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .collect(Collectors.joining("|"));
+        if (!prefixes.isEmpty()) {
+            draft.set(transform + "prefix.regex", prefixes, from);
+        }
+    }
+}

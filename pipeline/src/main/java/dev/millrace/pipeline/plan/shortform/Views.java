@@ -1,0 +1,32 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.shortform.type.Draft;
+import java.util.List;
+import java.util.Map;
+
+/** Lets the queries under {@code show:} name a sink's database as the sink does. */
+final class Views {
+
+    private Views() {}
+
+    static List<Pipeline.View> resolve(List<Pipeline.View> views, List<Draft> drafts) {
+        return views.stream()
+                .map(view -> drafts.stream()
+                        .filter(draft -> view.url().equals(draft.endpoint().url()))
+                        .findFirst()
+                        .map(draft -> resolve(view, draft.config()))
+                        .orElse(view))
+                .toList();
+    }
+
+    private static Pipeline.View resolve(Pipeline.View view, Map<String, String> config) {
+        return new Pipeline.View(
+                view.title(),
+                config.getOrDefault("connection.url", view.url()),
+                view.user() == null ? config.get("connection.user") : view.user(),
+                view.user() == null ? config.get("connection.password") : view.password(),
+                view.query(),
+                view.intervalMs());
+    }
+}

@@ -1,0 +1,43 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.plan.shortform.type.SourceType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A source, job or connector that writes topics.
+ *
+ * @param topics null if they are not known before it runs
+ */
+record Writer(Place place, @Nullable List<Topics> topics) {
+
+    private static final Pattern ROUTER =
+            Pattern.compile("(?s)transforms\\.[^.]+\\.(type=.*(Router|Topic).*|set=(.*[;\\n])?\\s*topic\\s*=(?!=).*)");
+
+    static Writer ofSource(Place place, SourceType type, Map<String, String> config) {
+        List<Topics> topics = type.topics(config);
+        boolean routes = config.entrySet().stream().map(Object::toString).anyMatch(ROUTER.asMatchPredicate());
+        return new Writer(place, routes || topics.isEmpty() ? null : topics);
+    }
+
+    static Writer ofJob(Place place, @Nullable JobTopics topics) {
+        return new Writer(
+                place,
+                topics == null
+                        ? null
+                        : topics.outputs().stream().sorted().map(Topics::one).toList());
+    }
+
+    String name() {
+        return place.name();
+    }
+
+    List<Topics> known() {
+        return topics == null ? List.of() : topics;
+    }
+}

@@ -1,0 +1,127 @@
+package dev.millrace.pipeline.plan.shortform.type;
+
+import dev.millrace.pipeline.declaration.Endpoint;
+import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.declaration.Source;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+
+/** Rows of CSV files, with detected types and with null for an empty cell. */
+final class CsvSource implements SourceType {
+
+    private static final String PATH = "input.path";
+    private static final String NAMES = "input.file.pattern";
+    private static final String FOLLOW = "follow";
+    private static final String DETECTION = "schema.generation.enabled";
+
+    /** The commas of a glob's alternatives stay as they are. */
+    private static final Pattern BRACES_OR_COMMA = Pattern.compile("\\{[^}]*}|,");
+
+    @Override
+    public String name() {
+        return "csv";
+    }
+
+    @Override
+    public String connectorClass() {
+        return "dev.millrace.connector.csv.CsvSourceConnector";
+    }
+
+    @Override
+    public Set<String> keys() {
+        return Set.of("path");
+    }
+
+    @Override
+    public void translate(Source source, Draft draft) {
+        Endpoint endpoint = source.endpoint();
+        Place path = endpoint.at("path");
+        if (endpoint.paths().isEmpty() && !draft.isGiven(PATH)) {
+            throw path.error("is missing: name a file, a glob or a folder");
+        }
+        draft.set(
+                PATH,
+                endpoint.paths().stream()
+                        .map(typed -> escape(FilePath.resolve(draft.directory(), typed, path)))
+                        .collect(Collectors.joining(",")),
+                path);
+        List<String> extensions =
+                endpoint.paths().stream().map(FilePath::extension).distinct().toList();
+        if (!extensions.equals(List.of("csv"))) {
+            draft.set(NAMES, "(?i).*\\.(csv|tsv)(\\.gz)?", path);
+        }
+        if (extensions.equals(List.of("tsv")) && endpoint.paths().stream().noneMatch(typed -> typed.endsWith("}"))) {
+            draft.set("csv.separator.char", "9", path);
+        }
+        draft.set("topic", source.topicName(), endpoint.at("topic"));
+        draft.set(DETECTION, "true");
+        draft.set("csv.null.field.indicator", "EMPTY_SEPARATORS");
+        if (source.follow() != null) {
+            draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
+        }
+        // A generated key is a struct, which tells a sink the name of a single column too.
+        String key = draft.isGiven(DETECTION) ? "key.fields" : "schema.generation.key.fields";
+        for (String column : source.key()) {
+            draft.add(key, column, endpoint.at("key"));
+            draft.set("field." + column + ".optional", "false", endpoint.at("key"));
+        }
+        draft.set("exactly.once.support", "required");
+    }
+
+    private static String escape(String path) {
+        return BRACES_OR_COMMA.matcher(path).replaceAll(match -> match.group().equals(",") ? "\\\\," : "$0");
+    }
+
+    @Override
+    public List<Topics> topics(Map<String, String> config) {
+        return PluginSource.topicIn(config, "topic");
+    }
+
+    @Override
+    public boolean follows(Source source, Map<String, String> config) {
+        return !ends(config);
+    }
+
+    @Override
+    public boolean ends(Map<String, String> config) {
+        boolean removesFiles = config.containsKey("finished.path")
+                || !config.getOrDefault("cleanup.policy", "NONE").equalsIgnoreCase("NONE");
+        return !Boolean.parseBoolean(config.getOrDefault(FOLLOW, String.valueOf(removesFiles)));
+    }
+
+    @Override
+    public boolean setAside(String topic, Draft draft) {
+        draft.set("malformed.rows", "dead-letter");
+        draft.set("malformed.rows.topic", topic);
+        return true;
+    }
+
+    /** Returns whether a connector of any type would read this file, if it existed. */
+    static boolean reads(Map<String, String> source, Path file) {
+        if (!(Types.ofSource(source) instanceof CsvSource)) {
+            return false;
+        }
+        try {
+            boolean fitsFolder = String.valueOf(file.getFileName()).matches(source.getOrDefault(NAMES, ".*\\.csv"));
+            for (String escaped : source.getOrDefault(PATH, "").split("(?<!\\\\),(?![^{]*})", -1)) {
+                String entry = escaped.replace("\\,", ",").strip();
+                if (entry.equals(file.toString())
+                        || (fitsFolder && entry.equals(String.valueOf(file.getParent())))
+                        || FileSystems.getDefault()
+                                .getPathMatcher("glob:" + entry.replace("/**/", "/**"))
+                                .matches(file)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (PatternSyntaxException e) {
+            return false; // The source's validation reports it.
+        }
+    }
+}

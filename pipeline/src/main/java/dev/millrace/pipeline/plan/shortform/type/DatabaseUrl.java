@@ -1,0 +1,66 @@
+package dev.millrace.pipeline.plan.shortform.type;
+
+import dev.millrace.pipeline.declaration.Place;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the key {@code url} of a database. */
+final class DatabaseUrl {
+
+    static final String SETTING = "connection.url";
+
+    private static final Pattern SQLITE =
+            Pattern.compile("(?is)(?<start>jdbc:sqlite:(?<uri>file:)?)(?<file>[^?:/$][^?]*)(?<rest>.*)");
+
+    /** H2 has prefixes for its file systems. Others, such as mem: and tcp:, name no file. */
+    private static final Pattern H2 = Pattern.compile(
+            "(?is)(?<start>jdbc:h2:(?:(?:file|nio|async|retry):)*+)(?<file>[^;:/~$][^;:]*)(?<rest>;.*|)");
+
+    private static final Pattern SCHEMA = Pattern.compile("(?i)[?&;](?:current)?schema=([^&;]*)");
+
+    private DatabaseUrl() {}
+
+    /** Sets the connector's URL. */
+    static void set(Draft draft) {
+        String url = draft.endpoint().url();
+        Place place = draft.endpoint().at("url");
+        if (url != null) {
+            draft.set(SETTING, resolve(url, draft.directory(), place), place);
+        } else if (!draft.isGiven(SETTING)) {
+            throw place.error("is missing: name the database, as in jdbc:postgresql://localhost/shop");
+        }
+    }
+
+    /** Returns the URL with an absolute path for the file of an embedded database. */
+    static String resolve(String url, Path directory, Place place) {
+        Matcher sqlite = SQLITE.matcher(url);
+        if (sqlite.matches() && !url.contains(":memory:") && !url.contains("mode=memory")) {
+            boolean isUri = sqlite.group("uri") != null;
+            Path base = isUri ? Path.of(directory.toString().replace("%", "%25").replace("#", "%23")) : directory;
+            return rebuild(sqlite, base, '?', place);
+        }
+        Matcher h2 = H2.matcher(url);
+        return h2.matches() ? rebuild(h2, directory, ';', place) : url;
+    }
+
+    private static String rebuild(Matcher url, Path directory, char separator, Place place) {
+        String file = FilePath.resolve(directory, url.group("file"), place);
+        if (file.indexOf(separator) >= 0) {
+            throw place.error("the database's folder has a '" + separator + "' in its name: rename the folder");
+        }
+        return url.group("start") + file + url.group("rest");
+    }
+
+    /** Returns whether two connectors have the same database and default schema, whatever their logins are. */
+    static boolean isSame(Map<String, String> one, Map<String, String> other) {
+        return store(one.getOrDefault(SETTING, "")).equals(store(other.getOrDefault(SETTING, "")));
+    }
+
+    private static List<String> store(String url) {
+        Matcher schema = SCHEMA.matcher(url);
+        return List.of(url.split("[?;]", 2)[0].replace(":file:", ":"), schema.find() ? schema.group(1) : "");
+    }
+}

@@ -1,0 +1,100 @@
+package dev.millrace.pipeline.plan.shortform.type;
+
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.declaration.Endpoint;
+import dev.millrace.pipeline.declaration.Place;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the settings of one source or sink, each with the key that it comes from. Its {@code config} has the last word. */
+public final class Draft {
+
+    private static final String TRANSFORMS = "transforms";
+
+    private final Endpoint endpoint;
+    private final String connectorName;
+    private final Path directory;
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Map<String, Place> origins = new HashMap<>();
+    private final List<String> transforms = new ArrayList<>();
+
+    /** @param directory the base of relative paths, on the workers */
+    public Draft(Endpoint endpoint, String connectorName, Path directory) {
+        this.endpoint = endpoint;
+        this.connectorName = connectorName;
+        this.directory = directory;
+    }
+
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    public String connectorName() {
+        return connectorName;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Sets a default of the short form. */
+    public void set(String setting, String value) {
+        set(setting, value, endpoint.place());
+    }
+
+    public void set(String setting, String value, Place origin) {
+        settings.put(setting, value);
+        origins.put(setting, origin);
+    }
+
+    /** Adds an item to a list setting, unless it is there. */
+    public void add(String setting, String item, Place origin) {
+        if (origins.putIfAbsent(DeclaredConnector.item(setting, item), origin) == null) {
+            settings.merge(setting, item, (before, last) -> before + "," + last);
+            origins.putIfAbsent(setting, origin);
+        }
+    }
+
+    /** Adds a transformation after those of {@code config}, and returns the prefix of its settings. */
+    public String transform(String name, String className, Place origin) {
+        String alias = name;
+        while (endpoint.config().containsKey(TRANSFORMS + "." + alias + ".type")) {
+            alias += "_";
+        }
+        transforms.add(alias);
+        set(TRANSFORMS + "." + alias + ".type", className, origin);
+        return TRANSFORMS + "." + alias + ".";
+    }
+
+    /** Returns whether {@code config} has a setting. */
+    public boolean isGiven(String setting) {
+        return endpoint.config().containsKey(setting);
+    }
+
+    public Map<String, String> config() {
+        Map<String, String> config = new LinkedHashMap<>(settings);
+        config.putAll(endpoint.config());
+        Set<String> aliases = new LinkedHashSet<>(ConnectorDefinition.list(config.get(TRANSFORMS)));
+        if (aliases.addAll(transforms)) {
+            config.put(TRANSFORMS, String.join(",", aliases));
+        }
+        config.put("name", connectorName);
+        return config;
+    }
+
+    /** Returns the typed key for each setting, and for each item that {@link #add} has added. */
+    public Map<String, Place> origins() {
+        Map<String, Place> all = new HashMap<>(origins);
+        endpoint.config()
+                .keySet()
+                .forEach(key -> all.put(key, endpoint.at("config").child(key)));
+        return all;
+    }
+}

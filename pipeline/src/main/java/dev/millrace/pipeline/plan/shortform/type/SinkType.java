@@ -1,0 +1,59 @@
+package dev.millrace.pipeline.plan.shortform.type;
+
+import dev.millrace.pipeline.declaration.Sink;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Translates the sinks of one type. */
+public interface SinkType {
+
+    /**
+     * The records of a sink.
+     *
+     * @param finite whether the pipeline ends
+     */
+    record Input(List<Topics> topics, boolean finite, boolean keyless) {
+
+        public boolean isOneTopic() {
+            return topics.size() == 1 && topics.get(0).isOne();
+        }
+    }
+
+    /** Returns the value of {@code type}. */
+    String name();
+
+    String connectorClass();
+
+    /** Returns the keys that this type takes among path, url and table. */
+    Set<String> keys();
+
+    /**
+     * Adds the connector's own settings.
+     *
+     * @throws PipelineException with the place of a mistake
+     */
+    void translate(Sink sink, Input input, Draft draft);
+
+    /** Returns whether the connector names a table, index or file after each record's topic. */
+    default boolean namesTargetsByTopic(Sink sink) {
+        return sink.table() == null;
+    }
+
+    /** Returns whether the target is one file, which takes one partition. */
+    default boolean isOneFile(Sink sink) {
+        return false;
+    }
+
+    /**
+     * Returns the remedy if the sink would write to the input of a source.
+     *
+     * @param source the source's config
+     * @param own the topics of that source that the sink reads
+     */
+    default Optional<String> conflict(
+            Map<String, String> sink, Input input, Map<String, String> source, List<Topics> own) {
+        return Optional.empty();
+    }
+}

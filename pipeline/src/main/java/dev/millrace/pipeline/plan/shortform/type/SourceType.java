@@ -1,0 +1,56 @@
+package dev.millrace.pipeline.plan.shortform.type;
+
+import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.declaration.Source;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Translates the sources of one type. The methods that take a config also serve entries of {@code connectors:}. */
+public interface SourceType {
+
+    /** Returns the value of {@code type}. */
+    String name();
+
+    String connectorClass();
+
+    /** Returns the keys that this type takes among path, url, tables and cursor. */
+    Set<String> keys();
+
+    /**
+     * Adds the connector's own settings.
+     *
+     * @throws PipelineException with the place of a mistake
+     */
+    void translate(Source source, Draft draft);
+
+    /** Returns the topics that a connector writes, before its transformations; none if its config does not tell. */
+    List<Topics> topics(Map<String, String> config);
+
+    /** Returns whether a config shows that the connector reads only the input that is there at its start. */
+    default boolean ends(Map<String, String> config) {
+        return false;
+    }
+
+    /** Returns whether a source waits for new input. */
+    default boolean follows(Source source, Map<String, String> config) {
+        return source.follows();
+    }
+
+    /** Makes the validation of a connector refuse an input without this column, where the type can. */
+    default void requireColumn(String column, Place origin, Draft draft) {}
+
+    /** Sets malformed input aside, which never becomes a record. Returns whether the type has any. */
+    default boolean setAside(String topic, Draft draft) {
+        return false;
+    }
+
+    /** Makes the key of fields of the value. */
+    static void keyFromValue(Source source, Draft draft) {
+        if (!source.key().isEmpty()) {
+            Place place = source.endpoint().at("key");
+            String transform = draft.transform("key", "org.apache.kafka.connect.transforms.ValueToKey", place);
+            draft.set(transform + "fields", String.join(",", source.key()), place);
+        }
+    }
+}
