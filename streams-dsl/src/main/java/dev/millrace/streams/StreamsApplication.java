@@ -5,6 +5,7 @@ import dev.millrace.streams.disk.LocalState;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.evolution.StateOutline;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.Counters;
@@ -183,6 +184,11 @@ public final class StreamsApplication implements AutoCloseable {
     /** Returns the topics of the topology, with the internal ones. */
     public TopicLayout topics() {
         return supervisor.frontEnd.topics();
+    }
+
+    /** Returns the facts that decide which state the application continues. */
+    public StateOutline stateOutline() {
+        return settings.stateOutline(topics());
     }
 
     /** Returns the input topics that do not exist, while the start waits for them. */

@@ -1,6 +1,8 @@
 package dev.millrace.streams.config;
 
+import dev.millrace.streams.evolution.StateOutline;
 import dev.millrace.streams.kstream.TimestampExtractor;
+import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.Defaults;
 import dev.millrace.streams.process.FailurePolicy;
 import dev.millrace.streams.process.FailureResponse;
@@ -106,8 +108,8 @@ public record Settings(
     public static final String PROCESSING_HANDLER = "processing.exception.handler";
     public static final String PRODUCTION_HANDLER = "production.exception.handler";
     public static final String DEAD_LETTER_TOPIC = "errors.dead.letter.queue.topic.name";
-    public static final String TOPICS_KEEP = "internal.topics.keep";
-    public static final String TOPICS_DISCARD = "internal.topics.discard";
+    public static final String TOPICS_KEEP = StateOutline.KEEP_SETTING;
+    public static final String TOPICS_DISCARD = StateOutline.DISCARD_SETTING;
     public static final String INPUT_TOPICS_WAIT_MS = "input.topics.wait.ms";
     static final String POLL_MS = "poll.ms";
     static final String TASK_TIMEOUT_MS = "task.timeout.ms";
@@ -326,6 +328,11 @@ public record Settings(
     public List<String> list(String key) {
         return ((List<?>) ConfigDef.parseType(key, given.getOrDefault(key, ""), ConfigDef.Type.LIST))
                 .stream().map(String::valueOf).toList();
+    }
+
+    /** Returns the outline of an application with these settings and topics. */
+    public StateOutline stateOutline(TopicLayout topics) {
+        return StateOutline.of(applicationId(), topics, list(TOPICS_KEEP), list(TOPICS_DISCARD));
     }
 
     /** Returns how long a task waits for an empty partition of which the broker has no more records. */

@@ -4,6 +4,7 @@ import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.plan.TopicLayout;
 import java.util.Collection;
 import java.util.Collections;
@@ -137,15 +138,15 @@ public final class TopicSetup {
 
     private void setUp(Map<String, Integer> inputs) throws InterruptedException {
         var guard = new TopologyGuard(engine, admin);
-        TopologyGuard.Verdict verdict = guard.check();
-        renamed = verdict.renamed();
+        Continuation continuation = guard.check();
+        renamed = continuation.renamed();
         Map<String, NewTopic> wanted = wanted(engine.topics.withNames(renamed), inputs);
-        if (verdict.changed()) {
+        if (continuation.changed()) {
             wanted.put(guard.topic, topic(guard.topic, 1, Map.of(), Map.of("cleanup.policy", "compact")));
         }
         createMissing(wanted);
-        if (verdict.changed()) {
-            guard.record(verdict.roles());
+        if (continuation.changed()) {
+            guard.record(continuation.roles());
         }
     }
 

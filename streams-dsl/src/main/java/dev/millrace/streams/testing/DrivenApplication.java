@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.millrace.streams.config.Settings;
-import dev.millrace.streams.evolution.TableAggregates;
+import dev.millrace.streams.evolution.TableAggregate;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -93,7 +94,8 @@ final class DrivenApplication {
         Predicate<String> hasRecords = topic -> !log.of(topic).isEmpty();
         List<TopicRole> resolved = new TopologyChange(roles, TopicRoles.of(named), Map.of()).resolve(hasRecords);
         InternalTopics topics = named.withNames(resolved.stream().collect(toMap(TopicRole::name, TopicRole::topic)));
-        new TableAggregates(topics, roles.stream().map(TopicRole::topic).collect(toSet()), hasRecords).check();
+        Set<String> continued = roles.stream().map(TopicRole::topic).collect(toSet());
+        TableAggregate.of(named).forEach(aggregate -> aggregate.check(topics.renamed(), continued, hasRecords));
         roles = resolved;
         commitsEachRecord = !FirstRelease.canBuild(plan);
         inputs = topics.inputPlan();

@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 
-class TableAggregatesTest {
+class TableAggregateTest {
 
     private static final Serde<String> TEXT = Serdes.String();
 
@@ -58,9 +58,9 @@ class TableAggregatesTest {
     @Test
     void a_new_aggregate_of_an_empty_table_starts_and_continues() {
         try (var driver = new TopologyDriver(topology(rows -> {}))) {
-            driver.restartWith(topology(TableAggregatesTest::sum));
+            driver.restartWith(topology(TableAggregateTest::sum));
             put(driver, "a", 1L);
-            driver.restartWith(topology(TableAggregatesTest::sum));
+            driver.restartWith(topology(TableAggregateTest::sum));
             put(driver, "b", 2L);
             assertThat(sumOf(driver)).isEqualTo(3L);
         }
@@ -68,7 +68,7 @@ class TableAggregatesTest {
 
     @Test
     void a_new_store_before_an_existing_aggregate_is_refused() {
-        try (var driver = new TopologyDriver(topology(TableAggregatesTest::sum))) {
+        try (var driver = new TopologyDriver(topology(TableAggregateTest::sum))) {
             put(driver, "a", 1L);
             assertThatThrownBy(() -> driver.restartWith(topology(rows -> sum(copy(rows)))))
                     .hasMessageStartingWith("Table 'copy' is new, so aggregate 'sums'");
