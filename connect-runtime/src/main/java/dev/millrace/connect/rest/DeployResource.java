@@ -110,7 +110,7 @@ public final class DeployResource {
         deployments.forgetOffsets(connector, number);
     }
 
-    private static <T> T required(@Nullable T body) {
+    static <T> T required(@Nullable T body) {
         if (body == null) {
             throw RequestRefusedException.badRequest("The body is empty: send the request as a JSON object");
         }

@@ -10,6 +10,6 @@ final class DeployResources {
     private DeployResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of(new DeployResource(new Deployments(worker, InstantSource.system())));
+        return List.of(new DeployResource(new Deployments(worker, InstantSource.system())), new CodeResource(worker));
     }
 }

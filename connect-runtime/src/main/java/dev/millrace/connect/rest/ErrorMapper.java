@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.code.CodeException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -49,6 +50,9 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
     private static int status(Exception error) {
         if (error instanceof RequestRefusedException refused) {
             return refused.status();
+        }
+        if (error instanceof CodeException code) {
+            return code.reason().status();
         }
         if (error instanceof WebApplicationException web) {
             return web.getResponse().getStatus();

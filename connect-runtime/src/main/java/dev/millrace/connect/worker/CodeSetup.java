@@ -31,7 +31,7 @@ final class CodeSetup {
                 readers,
                 clients::storageProducer,
                 () -> configsAndRevisions(config, storage, readers));
-        return new CodeStore(config.codePolicy(), config.listeners(), cluster, InstantSource.system());
+        return new CodeStore(config.codePolicy(), config.exposure(), cluster, InstantSource.system());
     }
 
     /** Reads the configs first. A config that is replaced meanwhile is then in the history. */

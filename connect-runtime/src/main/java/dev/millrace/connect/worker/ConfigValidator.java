@@ -9,6 +9,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConfigValidation.Setting;
+import dev.millrace.connect.worker.code.CodeException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.connect.worker.definition.OwnSettings;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -63,9 +65,23 @@ final class ConfigValidator {
     private final Secrets secrets;
     private final Clients clients;
     private final PluginCalls calls;
+    private final Consumer<List<String>> codeCheck;
 
+    /** Creates a validator without a cluster, which accepts any code. */
     ConfigValidator(
             WorkerConfig worker, Plugins plugins, ConfiguredPlugins configured, Secrets secrets, Clients clients) {
+        this(worker, plugins, configured, secrets, clients, digests -> {});
+    }
+
+    /** @param codeCheck throws {@link CodeException} for the digests of a job that the worker could not load */
+    ConfigValidator(
+            WorkerConfig worker,
+            Plugins plugins,
+            ConfiguredPlugins configured,
+            Secrets secrets,
+            Clients clients,
+            Consumer<List<String>> codeCheck) {
+        this.codeCheck = codeCheck;
         this.worker = worker;
         this.plugins = plugins;
         this.configured = configured;
@@ -145,7 +161,9 @@ final class ConfigValidator {
                     plugin.className() + ".config() must return a ConfigDef that is not null.");
         }
         if (plugin.type() == PluginType.JOB) {
-            return JobValidation.of(config, common, own, clients.refusalsOfJob(owner(config)));
+            Map<String, String> refusals = new LinkedHashMap<>(clients.refusalsOfJob(owner(config)));
+            refusals.putAll(JobValidation.refusalOfCode(config, codeCheck));
+            return JobValidation.of(config, common, own, refusals);
         }
         Map<String, ConfigValue> values = new LinkedHashMap<>(common.validateAll(config));
         Config judged =

@@ -114,7 +114,8 @@ public final class RunningWorker implements AutoCloseable {
         this.storage = storage;
         this.committer = new OffsetCommitter(config.offsetFlushIntervalMs());
         this.metrics = new Metrics();
-        this.validator = new ConfigValidator(config, registry, plugins, secrets, clients);
+        this.validator =
+                new ConfigValidator(config, registry, plugins, secrets, clients, digests -> code().check(digests));
         var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         this.jobState = new JobState(config.jobs(), this::restingJobs, clock);

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.worker.code.CodePolicy;
+import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobClients;
 import dev.millrace.connect.worker.job.JobSettings;
@@ -233,13 +234,13 @@ public final class WorkerConfig {
     private static final Set<String> OWN_CLIENT_KEYS = Set.of(GROUP_ID, "client.id", "transactional.id");
 
     private final AbstractConfig parsed;
-    private final List<String> listeners;
+    private final Exposure exposure;
     private final GroupSettings group;
     private final RequestSettings requests;
     private final ClientLayers layers = new ClientLayers();
 
-    private WorkerConfig(AbstractConfig parsed, List<String> listeners) {
-        this.listeners = listeners;
+    private WorkerConfig(AbstractConfig parsed, Exposure exposure) {
+        this.exposure = exposure;
         this.parsed = parsed;
         this.group = GroupSettings.of(parsed);
         this.requests = RequestSettings.of(parsed);
@@ -264,12 +265,12 @@ public final class WorkerConfig {
     static WorkerConfig withoutReferences(Map<String, String> settings) {
         // Kafka's own lookup of config providers uses the class path only, so it gets none.
         return new WorkerConfig(
-                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), List.of());
+                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), Exposure.NONE);
     }
 
-    /** Returns these settings for a process that listens at these addresses, each {@code HOST:PORT} or a URL without a path. */
-    public WorkerConfig withListeners(List<String> addresses) {
-        return new WorkerConfig(parsed, List.copyOf(addresses));
+    /** Returns these settings for a process that clients reach in this way. */
+    public WorkerConfig with(Exposure reached) {
+        return new WorkerConfig(parsed, reached);
     }
 
     /** A topic that stores the worker's state. */
@@ -286,8 +287,8 @@ public final class WorkerConfig {
         ENABLED
     }
 
-    List<String> listeners() {
-        return listeners;
+    Exposure exposure() {
+        return exposure;
     }
 
     List<String> bootstrapServers() {

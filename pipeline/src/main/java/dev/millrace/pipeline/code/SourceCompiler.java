@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,8 +93,11 @@ final class SourceCompiler {
         if (errors.isEmpty()) {
             throw new IOException(output.toString().lines().findFirst().orElse("no message"));
         }
-        throw new PipelineException(errors.stream().limit(ERRORS_MAX).collect(Collectors.joining("\n"))
-                + (errors.size() > ERRORS_MAX ? "\nand " + Plural.of(errors.size() - ERRORS_MAX, "more error") : ""));
+        List<String> lines = new ArrayList<>(errors.subList(0, Math.min(errors.size(), ERRORS_MAX)));
+        if (errors.size() > ERRORS_MAX) {
+            lines.add("and " + Plural.of(errors.size() - ERRORS_MAX, "more error"));
+        }
+        throw new PipelineException(lines);
     }
 
     private String line(String name, Diagnostic<? extends JavaFileObject> error) {

@@ -2,17 +2,28 @@ package dev.millrace.connect.worker.code;
 
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Code is refused or is not there. The message is one line with the remedy. A retry does not help. */
+/** Code is refused or is not there. The message is one line with the remedy. */
 public final class CodeException extends ConnectException {
 
     private static final long serialVersionUID = 1L;
 
     /** The kinds of refusal. */
     public enum Reason {
-        INVALID,
-        FORBIDDEN,
-        MISSING,
-        TOO_LARGE
+        INVALID(400),
+        FORBIDDEN(403),
+        MISSING(404),
+        TOO_LARGE(413);
+
+        private final int status;
+
+        Reason(int status) {
+            this.status = status;
+        }
+
+        /** Returns the HTTP status. */
+        public int status() {
+            return status;
+        }
     }
 
     private final Reason reason;

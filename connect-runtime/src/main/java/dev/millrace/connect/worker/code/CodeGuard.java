@@ -13,20 +13,16 @@ import java.util.stream.Stream;
 final class CodeGuard {
 
     private static final String NAME = "connect." + CodePolicy.SETTING;
+    private static final String ALLOW = "set " + NAME + "=always on each worker";
 
     private final CodePolicy policy;
-    private final List<String> listeners;
+    private final Exposure exposure;
     private final Supplier<List<String>> brokers;
 
-    /**
-     * Creates a guard. An address is {@code HOST:PORT} or {@code NAME://HOST:PORT}.
-     *
-     * @param listeners the addresses of this process
-     * @param brokers looks up the present addresses of the brokers
-     */
-    CodeGuard(CodePolicy policy, List<String> listeners, Supplier<List<String>> brokers) {
+    /** @param brokers looks up the present addresses of the brokers */
+    CodeGuard(CodePolicy policy, Exposure exposure, Supplier<List<String>> brokers) {
         this.policy = policy;
-        this.listeners = listeners;
+        this.exposure = exposure;
         this.brokers = brokers;
     }
 
@@ -38,29 +34,32 @@ final class CodeGuard {
         }
     }
 
-    /** Checks the setting and the listeners, without a request to the brokers. */
+    /** Checks the setting and this process, without a request to the brokers. */
     void checkLocally() {
         if (policy == CodePolicy.NEVER) {
-            throw new CodeException(
-                    CodeException.Reason.FORBIDDEN,
-                    "this worker takes no code of jobs, because " + NAME
-                            + " is never: its operator can set it to auto or always");
+            throw refusal(NAME + " is never", "its operator can set it to auto or always");
         }
         if (policy == CodePolicy.AUTO) {
-            requireLoopback("its listener", listeners);
+            requireLoopback("its listener", exposure.listeners());
+            if (exposure.toWebPages()) {
+                throw refusal("http.allowed.hosts lets any web page call it", "replace * by names, or " + ALLOW);
+            }
         }
     }
 
     private static void requireLoopback(String kind, List<String> addresses) {
         for (String address : addresses) {
             if (!isLoopback(address)) {
-                throw new CodeException(
-                        CodeException.Reason.FORBIDDEN,
-                        "this worker takes no code of jobs, because " + kind + " " + address.strip()
-                                + " is not on loopback: if all clients of the workers and brokers are trusted, set "
-                                + NAME + "=always on each worker");
+                throw refusal(
+                        kind + " " + address.strip() + " is not on loopback",
+                        "if all clients of the workers and brokers are trusted, " + ALLOW);
             }
         }
+    }
+
+    private static CodeException refusal(String cause, String remedy) {
+        return new CodeException(
+                CodeException.Reason.FORBIDDEN, "the worker takes no code of jobs, because " + cause + ": " + remedy);
     }
 
     private static boolean isLoopback(String address) {

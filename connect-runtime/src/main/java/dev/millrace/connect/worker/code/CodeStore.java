@@ -40,10 +40,9 @@ public final class CodeStore implements AutoCloseable {
     private @Nullable ScheduledExecutorService collector;
     private boolean closed;
 
-    /** @param listeners the addresses at which this process listens */
-    public CodeStore(CodePolicy policy, List<String> listeners, CodeCluster cluster, InstantSource clock) {
+    public CodeStore(CodePolicy policy, Exposure exposure, CodeCluster cluster, InstantSource clock) {
         this(
-                new CodeGuard(policy, listeners, new BrokerAddresses(cluster.bootstrapServers(), cluster.admin())),
+                new CodeGuard(policy, exposure, new BrokerAddresses(cluster.bootstrapServers(), cluster.admin())),
                 new CodeTopic(cluster),
                 CodeCache::ofUser,
                 cluster.configs(),
@@ -82,6 +81,11 @@ public final class CodeStore implements AutoCloseable {
             admit(deployed);
             stored.requireStored(deployed);
         }
+    }
+
+    /** Returns the message with which {@link #check} refuses an artifact that the cluster lacks. */
+    public static String missingMessage(String digest) {
+        return StoredCode.missingMessage(digest);
     }
 
     /** Returns the digests that a deployment must upload. The others stay long enough for it. Stores nothing. */

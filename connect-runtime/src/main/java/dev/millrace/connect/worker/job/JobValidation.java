@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.job;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.connect.worker.answer.ConfigValidation;
+import dev.millrace.connect.worker.code.CodeException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.OwnSettings;
 import dev.millrace.connect.worker.definition.SettingAnswers;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigValue;
 
@@ -51,6 +53,19 @@ public final class JobValidation {
                 SettingAnswers.settings(definition.configKeys(), values),
                 Map.of(),
                 Set.of());
+    }
+
+    /** Returns the error of a config whose code the check refuses, by its setting. */
+    public static Map<String, String> refusalOfCode(Map<String, String> config, Consumer<List<String>> check) {
+        List<String> digests = ConnectorDefinition.list(config.get(AbstractJobConnector.CODE));
+        try {
+            if (!digests.isEmpty()) {
+                check.accept(digests);
+            }
+            return Map.of();
+        } catch (CodeException e) {
+            return Map.of(AbstractJobConnector.CODE, String.valueOf(e.getMessage()));
+        }
     }
 
     private static String unknown(String setting, Set<String> known) {

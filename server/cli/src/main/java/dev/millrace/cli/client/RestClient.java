@@ -105,7 +105,7 @@ public final class RestClient {
         return send(method, path, body, REQUEST_TIMEOUT);
     }
 
-    /** Sends a request with its own timeout. */
+    /** Sends a request with its own timeout. A byte array is sent as it is, and any other body as JSON. */
     public JsonNode send(String method, String path, @Nullable Object body, Duration timeout) {
         HttpRequest request = request(method, path, body, timeout);
         try {
@@ -137,17 +137,21 @@ public final class RestClient {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.url() + path))
                 .timeout(timeout)
                 .header("Accept", "application/json")
-                .header("Content-Type", "application/json")
-                .method(
-                        method,
-                        body == null
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(
-                                        JSON.valueToTree(body).toString()));
+                .header("Content-Type", body instanceof byte[] ? "application/octet-stream" : "application/json")
+                .method(method, publisher(body));
         if (address.authorization() != null) {
             request.header("Authorization", address.authorization());
         }
         return request.build();
+    }
+
+    private static HttpRequest.BodyPublisher publisher(@Nullable Object body) {
+        if (body == null) {
+            return HttpRequest.BodyPublishers.noBody();
+        }
+        return body instanceof byte[] bytes
+                ? HttpRequest.BodyPublishers.ofByteArray(bytes)
+                : HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString());
     }
 
     private JsonNode answer(HttpResponse<String> response) {

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import java.io.PrintWriter;
+import java.util.List;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -21,12 +22,16 @@ final class ErrorLine {
 
     private ErrorLine() {}
 
-    /** Prints the line for an exception. */
+    /** Prints the line for an exception, or one for each error of a compilation. */
     static void print(PrintWriter err, Throwable exception) {
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }
-        err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(oneLine(exception))));
+        List<String> lines = exception instanceof PipelineException mistakes
+                        && mistakes.lines().size() > 1
+                ? mistakes.lines()
+                : List.of(oneLine(exception));
+        lines.forEach(line -> err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(line))));
         err.flush();
     }
 

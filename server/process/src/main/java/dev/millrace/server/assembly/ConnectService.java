@@ -6,8 +6,10 @@ import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
@@ -17,7 +19,6 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -78,7 +79,7 @@ class ConnectService {
         connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
         connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
         connect.put(WorkerConfig.SCHEMA_REGISTRY_URL, requireNonNull(schemaRegistryUrl));
-        WorkerConfig workerConfig = WorkerConfig.of(connect).withListeners(listeners(bound));
+        WorkerConfig workerConfig = WorkerConfig.of(connect).with(exposure(bound));
         worker = new ConnectWorker(workerConfig, sharedPlugins);
         if (held) {
             worker.hold();
@@ -91,7 +92,7 @@ class ConnectService {
     }
 
     /** Returns the configured addresses of this process. The broker's default is on loopback. */
-    private List<String> listeners(HttpListener rest) {
+    private Exposure exposure(HttpListener rest) {
         Stream<String> http = Stream.concat(
                         Stream.of(rest),
                         Stream.ofNullable(RegistrySettings.of(settings).listener()))
@@ -101,7 +102,9 @@ class ConnectService {
                 .flatMap(
                         key -> Stream.of(settings.broker().getOrDefault(key, "").split(",")))
                 .filter(address -> !address.isBlank());
-        return Stream.concat(http, kafka).toList();
+        return new Exposure(
+                Stream.concat(http, kafka).toList(),
+                AllowedHosts.of(settings, rest).allowsAnyOrigin());
     }
 
     private boolean mayHavePeers() {

@@ -95,6 +95,11 @@ public final class AllowedHosts {
         return page.equalsIgnoreCase(host) || isConfigured(name(page));
     }
 
+    /** Returns whether all web pages may send requests. */
+    public boolean allowsAnyOrigin() {
+        return configured.contains(ANY);
+    }
+
     private boolean isConfigured(String name) {
         return configured.contains(name) || configured.contains(ANY);
     }
