@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.IllegalWorkerStateException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The requests of a sink task to the runtime. Offsets, timeouts and commit requests take effect when the connector's call
  * returns, pauses at once. Task's thread only, except {@link #requestCommit}.
  */
-final class SinkContext implements SinkTaskContext {
+public final class SinkContext implements SinkTaskContext {
 
     private static final long NO_TIMEOUT = -1;
 
@@ -25,6 +26,7 @@ final class SinkContext implements SinkTaskContext {
     private final Consumer<byte[], byte[]> consumer;
     private final @Nullable ErrantRecordReporter reporter;
     private final InstanceMetrics metrics;
+    private final TopicIdLookup topicIds;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
     private long timeoutMs = NO_TIMEOUT;
@@ -36,7 +38,9 @@ final class SinkContext implements SinkTaskContext {
             Consumer<byte[], byte[]> consumer,
             PausedPartitions pauses,
             @Nullable ErrantRecordReporter reporter,
-            PluginMetrics metrics) {
+            PluginMetrics metrics,
+            TopicIdLookup topicIds) {
+        this.topicIds = topicIds;
         this.config = Map.copyOf(config);
         this.consumer = consumer;
         this.pauses = pauses;
@@ -101,6 +105,14 @@ final class SinkContext implements SinkTaskContext {
     @Override
     public PluginMetrics pluginMetrics() {
         return metrics;
+    }
+
+    /**
+     * Returns the ids of topics by their names, without unknown ones. A sink that stores offsets in its target needs them to notice
+     * a topic that was created again. Connect's API lacks this method, so plugins find it by reflection.
+     */
+    public Map<String, Uuid> topicIds(Set<String> topics) {
+        return topicIds.idsOf(topics);
     }
 
     /** Returns the offsets that the task has requested since the last call. */

@@ -18,7 +18,8 @@ public record SinkTaskSettings(
         TaskCounters counters,
         boolean reportsErrants,
         long commitIntervalMs,
-        SinkRecovery recovery) {
+        SinkRecovery recovery,
+        TopicIdLookup topicIds) {
 
     /** Creates the settings of a task that fails when a write fails. */
     public SinkTaskSettings(
@@ -29,6 +30,15 @@ public record SinkTaskSettings(
             TaskCounters counters,
             boolean reportsErrants,
             long commitIntervalMs) {
-        this(id, task, config, errors, counters, reportsErrants, commitIntervalMs, SinkRecovery.NONE);
+        this(
+                id,
+                task,
+                config,
+                errors,
+                counters,
+                reportsErrants,
+                commitIntervalMs,
+                SinkRecovery.NONE,
+                TopicIdLookup.NONE);
     }
 }

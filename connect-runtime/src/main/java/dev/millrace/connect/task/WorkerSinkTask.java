@@ -89,7 +89,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 consumer,
                 pauses,
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
-                metrics);
+                metrics,
+                settings.topicIds());
         this.instance = new SinkInstance(settings, context);
         this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead);
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);

@@ -227,6 +227,11 @@ public final class Clients {
         return config.keySet().stream().anyMatch(key -> key.startsWith(ADMIN_OVERRIDE));
     }
 
+    /** Returns whether a sink may read from another cluster than that of its admin client. */
+    static boolean readsElsewhere(Map<String, String> config) {
+        return !Objects.equals(config.get(CONSUMER_OVERRIDE + BOOTSTRAP), config.get(ADMIN_OVERRIDE + BOOTSTRAP));
+    }
+
     Map<String, Object> sourceProducerSettings(Owner owner) {
         return producerSettings(owner, "connector-producer-" + owner.task(), compression(owner));
     }

@@ -18,6 +18,7 @@ import dev.millrace.connect.task.SourceDelivery;
 import dev.millrace.connect.task.SourceTaskSettings;
 import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.task.TopicEnsurer;
+import dev.millrace.connect.task.TopicIdLookup;
 import dev.millrace.connect.task.TopicsInUse;
 import dev.millrace.connect.task.TransactionBoundary;
 import dev.millrace.connect.task.TransactionRequests;
@@ -25,6 +26,7 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.client.AdminTopicIds;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
@@ -287,7 +289,10 @@ final class TaskFactory implements TaskThread.Parts {
                 thread.counters(),
                 !reporters.isEmpty(),
                 config.offsetFlushIntervalMs(),
-                recovery);
+                recovery,
+                Clients.readsElsewhere(connectorConfig)
+                        ? TopicIdLookup.NONE
+                        : new AdminTopicIds(() -> adminFor(owner, held)));
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),

@@ -151,7 +151,8 @@ class BadRecordSearchTest {
         var recovery =
                 new SinkRecovery(SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS, buffers, 3, () -> new Sink(kind), null);
         task = new WorkerSinkTask(
-                new SinkTaskSettings(ID, new Sink(kind), Map.of(), errors, counters, true, 10_000, recovery),
+                new SinkTaskSettings(
+                        ID, new Sink(kind), Map.of(), errors, counters, true, 10_000, recovery, TopicIdLookup.NONE),
                 consumer,
                 new Transformations<>(List.of()),
                 new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
@@ -43,10 +44,9 @@ public class JdbcSourceConnector extends SourceConnector {
         return translation.definition();
     }
 
-    /** Checks the settings without a connection. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return translation.validate(settings, SourceConfig::new);
+        return translation.validate(settings, DatabaseCheck::run);
     }
 
     @Override

@@ -47,6 +47,14 @@ final class Feed implements AutoCloseable {
      * @param fields name and value of each: text, a number or null
      */
     Feed add(String topic, Object... fields) {
+        return append(topic, fields[1], struct(fields));
+    }
+
+    Feed addWithKey(String topic, Object key, Object... fields) {
+        return append(topic, key, struct(fields));
+    }
+
+    private static Struct struct(Object... fields) {
         SchemaBuilder schema = SchemaBuilder.struct();
         for (int i = 0; i < fields.length; i += 2) {
             schema.field((String) fields[i], schemaOf(fields[i + 1]));
@@ -55,7 +63,7 @@ final class Feed implements AutoCloseable {
         for (int i = 0; i < fields.length; i += 2) {
             value.put((String) fields[i], fields[i + 1]);
         }
-        return append(topic, fields[1], value);
+        return value;
     }
 
     Feed delete(String topic, Object key) {
@@ -85,6 +93,22 @@ final class Feed implements AutoCloseable {
     private static TopicPartition partition(String topic) {
         String[] parts = topic.split(":", 2);
         return new TopicPartition(parts[0], parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
+    }
+
+    /** Stops the tasks and empties the topics, which get another id. */
+    Feed recreateTopics() {
+        close();
+        logs.clear();
+        owners.clear();
+        committed.clear();
+        worker.topicId = "after " + worker.topicId;
+        return this;
+    }
+
+    /** Tells the tasks that the input has ended. */
+    Feed flush() {
+        tasks.forEach(task -> task.flush(Map.of()));
+        return this;
     }
 
     /** Starts tasks at the committed offsets, with the partitions in turn. Running tasks end without a commit. */
@@ -132,7 +156,8 @@ final class Feed implements AutoCloseable {
     Feed drain() {
         return runUntil(() -> logs.keySet().stream()
                 .allMatch(partition -> committed.getOrDefault(partition, 0L)
-                        == logs.get(partition).size()));
+                                == logs.get(partition).size()
+                        && positions.get(partition) == logs.get(partition).size()));
     }
 
     Feed runUntil(BooleanSupplier done) {

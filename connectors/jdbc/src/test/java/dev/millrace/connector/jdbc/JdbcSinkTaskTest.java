@@ -582,8 +582,9 @@ class JdbcSinkTaskTest {
                     .isInstanceOf(ConnectException.class)
                     .hasMessageStartingWith(
                             "topic orders partition 0 is not the one whose records up to offset 1 are in the"
-                                    + " database: it was deleted and created again. To add its records, stop the connector, reset its"
-                                    + " offsets (DELETE /connectors/warehouse/offsets)");
+                                    + " database: it was deleted and created again")
+                    .hasMessageContaining("empty table orders and start again")
+                    .hasMessageContaining("reset its offsets (DELETE /connectors/warehouse/offsets)");
         }
 
         @Test

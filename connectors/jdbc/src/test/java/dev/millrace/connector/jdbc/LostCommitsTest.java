@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.LoggedWarnings;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,20 @@ class LostCommitsTest {
         feed.idle(CHECK_MS).drain();
 
         assertExact(10);
+    }
+
+    @Test
+    void a_later_task_writes_a_partition_that_the_standby_never_saw() {
+        Map<String, String> settings = sink.settings("exactly.once.offset.reset", "earliest");
+        add(0, 10);
+        feed.start(1, settings);
+        Runnable failover = snapshot();
+        feed.drain().close();
+        failover.run();
+
+        feed.start(1, settings).drain();
+
+        assertThat(sink.rows("SELECT COUNT(*) FROM orders")).containsExactly(10L);
     }
 
     @Test

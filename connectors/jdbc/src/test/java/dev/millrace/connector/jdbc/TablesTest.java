@@ -140,6 +140,14 @@ class TablesTest {
         }
 
         @Test
+        void a_required_field_gets_a_column_that_allows_null_when_asked_for() {
+            JdbcSinkTask task = sink.start(Worker.strict(), "auto.evolve", "true", "auto.evolve.required", "true");
+            task.put(List.of(order(0), record(1, "id", INT64_SCHEMA, 1L, "boxes", INT64_SCHEMA, 2L)));
+
+            assertThat(sink.rows("SELECT boxes FROM orders ORDER BY id")).containsExactly(null, 2L);
+        }
+
+        @Test
         void a_required_field_with_a_default_fills_the_rows_that_are_there() {
             JdbcSinkTask task = sink.start(tolerant, "auto.evolve", "true");
             task.put(List.of(order(0)));
@@ -165,7 +173,8 @@ class TablesTest {
             JdbcSinkTask task = sink.start(tolerant, "auto.evolve", "true");
             task.put(List.of(order(0), record(1, "id", INT64_SCHEMA, 1L, "state", STRING_SCHEMA, "new"), order(2)));
             assertThat(sink.rows("SELECT id FROM orders ORDER BY id")).containsExactly(0L, 2L);
-            assertThat(tolerant.reasons.get(0)).endsWith("give it a default, or add the column by hand");
+            assertThat(tolerant.reasons.get(0))
+                    .endsWith("give it a default, add the column by hand, or set auto.evolve.required=true");
         }
 
         @Test

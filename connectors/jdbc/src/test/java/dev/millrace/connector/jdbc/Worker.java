@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.data.Schema;
@@ -14,12 +15,16 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** A runtime's side of a sink task: what the task asked of it, and where records that were set aside went. */
-final class Worker implements SinkTaskContext {
+public final class Worker implements SinkTaskContext {
 
     final Map<TopicPartition, Long> rewinds = new HashMap<>();
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
     long timeoutMs = -1;
+
+    /** The id of all topics; null for a worker that knows none. */
+    String topicId;
+
     private final boolean tolerant;
 
     private Worker(boolean tolerant) {
@@ -44,6 +49,11 @@ final class Worker implements SinkTaskContext {
 
     static SinkRecord record(long offset, Schema keySchema, Object key, Schema valueSchema, Object value) {
         return new SinkRecord("orders", 0, keySchema, key, valueSchema, value, offset);
+    }
+
+    /** Millrace's worker has this method beside those of the API. */
+    public Map<String, String> topicIds(Set<String> topics) {
+        return topicId == null ? Map.of() : topics.stream().collect(Collectors.toMap(topic -> topic, topic -> topicId));
     }
 
     @Override

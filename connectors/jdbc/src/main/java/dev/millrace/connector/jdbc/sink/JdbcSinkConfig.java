@@ -59,14 +59,18 @@ public final class JdbcSinkConfig {
                 connection.zone(),
                 upper(Settings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
         PrimaryKey.Mode mode = rules.primaryKey().mode();
-        if (isIdempotent() && mode == PrimaryKey.Mode.NONE) {
+        if (rules.action() != Row.Action.INSERT && mode == PrimaryKey.Mode.NONE) {
             throw new SettingException(
                     Settings.PK_MODE,
                     rules.action().name().toLowerCase(Locale.ROOT)
                             + " needs a primary key: set record_key, record_value or kafka");
         }
-        if (deletes() && mode != PrimaryKey.Mode.RECORD_KEY) {
+        if (deletes() && !rules.primaryKey().usesRecordKey()) {
             throw new SettingException(Settings.DELETE_ENABLED, "needs pk.mode=record_key");
+        }
+        if (mode == PrimaryKey.Mode.AUTO && rules.action() == Row.Action.UPDATE) {
+            throw new SettingException(
+                    Settings.PK_MODE, "update needs a key in each record: set record_key, record_value or kafka");
         }
         if (exactlyOnce() && connector.isBlank()) {
             throw new SettingException(
@@ -96,9 +100,9 @@ public final class JdbcSinkConfig {
         return rules;
     }
 
-    /** Returns whether a record may be written twice. */
-    boolean isIdempotent() {
-        return rules.action() != Row.Action.INSERT;
+    /** Returns whether a partition without an offset in the database is read from its beginning. */
+    boolean startsAtBeginning() {
+        return upper(Settings.OFFSET_RESET).equals("EARLIEST");
     }
 
     Tables.Rules tableRules() {
@@ -109,6 +113,7 @@ public final class JdbcSinkConfig {
                 types.isEmpty() ? Catalog.WRITABLE : types,
                 settings.getBoolean(Settings.AUTO_CREATE),
                 settings.getBoolean(Settings.AUTO_EVOLVE),
+                settings.getBoolean(Settings.EVOLVE_REQUIRED),
                 upper(Settings.QUOTE).equals("NEVER"),
                 connection.zone());
     }

@@ -1,11 +1,12 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
+import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
+import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,13 +38,38 @@ final class Partitions {
         private final Map<TopicPartition, @Nullable Mark> from = new HashMap<>();
         private final Map<TopicPartition, Mark> marks;
 
-        private Move(List<SinkRecord> done, List<SinkRecord> later) {
+        /** @param covered all records that the marks pass, if {@code done} has only the last ones; else null */
+        private Move(List<SinkRecord> done, List<SinkRecord> later, @Nullable List<List<SinkRecord>> covered) {
             progress.split(done, ending, afterMark);
             progress.split(later, beforeMark, beginning);
             beforeMark.addAll(ending);
             afterMark.addAll(beginning);
             marks = Progress.after(afterMark);
             marks.keySet().forEach(partition -> from.put(partition, progress.mark(partition)));
+            Map<TopicPartition, RecordDigest> digests = keylessDigests(covered == null ? List.of(afterMark) : covered);
+            marks.replaceAll(
+                    (partition, to) -> completed(partition, to, digests.getOrDefault(partition, RecordDigest.EMPTY)));
+        }
+
+        private Mark completed(TopicPartition partition, Mark to, RecordDigest added) {
+            Mark known = from.get(partition);
+            String topicId = progress.topicId(partition);
+            RecordDigest before = known == null ? RecordDigest.EMPTY : known.keyless();
+            return to.with(
+                    topicId == null && known != null ? known.topicId() : topicId,
+                    digestsRecords && before != null ? before.plus(added) : null);
+        }
+
+        private Map<TopicPartition, RecordDigest> keylessDigests(List<List<SinkRecord>> batches) {
+            Map<TopicPartition, RecordDigest> digests = new HashMap<>();
+            for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
+                for (SinkRecord record : batch) {
+                    if (record.key() == null) {
+                        digests.merge(Progress.partition(record), RecordDigest.of(record), RecordDigest::plus);
+                    }
+                }
+            }
+            return digests;
         }
 
         void store(Handle handle) throws SQLException {
@@ -60,26 +86,37 @@ final class Partitions {
     }
 
     private final @Nullable SinkOffsets offsets;
+    private final @Nullable Restarts restarts;
     private final Progress progress;
     private final WaitingRows waiting;
+    private final boolean digestsRecords;
 
     /** The marks of the connector's other tasks, as last read. */
     private Map<TopicPartition, Stored> others = Map.of();
 
     /** @param offsets null when the worker stores them */
-    Partitions(@Nullable SinkOffsets offsets, Progress progress, WaitingRows waiting) {
+    Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
         this.offsets = offsets;
-        this.progress = progress;
+        this.progress = new Progress(offsets != null && config.startsAtBeginning());
+        this.restarts = offsets == null
+                ? null
+                : new Restarts(
+                        config,
+                        offsets,
+                        progress,
+                        record -> tables.isEmpty(config.rowRules().tables().of(record)));
         this.waiting = waiting;
+        this.digestsRecords = config.rowRules().primaryKey().mode() == PrimaryKey.Mode.AUTO;
     }
 
     /** Returns the offsets to read from, for the partitions that have one in the database. */
-    Map<TopicPartition, Long> open(Collection<TopicPartition> partitions) {
+    Map<TopicPartition, Long> open(Collection<TopicPartition> partitions, Map<String, String> topicIds) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
         Map<TopicPartition, Long> seeks = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            waiting.drop(partition);
-            Long from = progress.open(partition, stored.getOrDefault(partition, Stored.NOTHING));
+            drop(partition);
+            Long from = progress.open(
+                    partition, stored.getOrDefault(partition, Stored.NOTHING), topicIds.get(partition.topic()));
             if (from != null) {
                 seeks.put(partition, from);
             }
@@ -90,10 +127,20 @@ final class Partitions {
 
     void close(TopicPartition partition) {
         progress.close(partition);
+        drop(partition);
+    }
+
+    private void drop(TopicPartition partition) {
         waiting.drop(partition);
+        if (restarts != null) {
+            restarts.forget(partition);
+        }
     }
 
     List<SinkRecord> fresh(List<SinkRecord> records, Set<TopicPartition> full) {
+        if (restarts != null) {
+            restarts.compare(records);
+        }
         return progress.fresh(records, full);
     }
 
@@ -108,7 +155,12 @@ final class Partitions {
 
     /** Prepares to move the marks past records that are done, and past some that wait from here on. */
     Move move(List<SinkRecord> done, List<SinkRecord> later) {
-        return offsets == null ? new Move(List.of(), List.of()) : new Move(done, later);
+        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
+    }
+
+    /** Prepares to move the marks past batches that {@link #continueWith} has accepted, with the records that it has returned. */
+    Move movePast(List<List<SinkRecord>> batches, List<SinkRecord> ends) {
+        return offsets == null ? new Move(List.of(), List.of(), null) : new Move(ends, List.of(), batches);
     }
 
     /** Notes in a transaction that waiting records are done. Any task of the connector may do that. */
@@ -133,7 +185,7 @@ final class Partitions {
         for (TopicPartition partition : progress.partitions()) {
             Stored stored = all.getOrDefault(partition, Stored.NOTHING);
             all.remove(partition);
-            if (progress.hasGoneBack(partition, stored)) {
+            if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {
                 LOG.warn(
                         "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
                                 + " where the database stands; synchronous replication prevents that.",
@@ -141,7 +193,7 @@ final class Partitions {
                         partition.partition());
             }
             if (progress.reload(partition, stored, waiting.offsets(partition))) {
-                waiting.drop(partition);
+                drop(partition);
             }
         }
         if (!all.equals(others)) {
@@ -153,24 +205,19 @@ final class Partitions {
     /** Returns the offsets that the worker is to read on from. Call it when a batch is done. */
     Map<TopicPartition, Long> endBatch() {
         Map<TopicPartition, Long> seeks = new HashMap<>();
-        if (offsets != null) {
+        if (offsets != null && restarts != null) {
             progress.partitions().forEach(partition -> forgetVanished(offsets, partition));
-            for (TopicPartition partition : progress.recreated()) {
-                if (!progress.hasOtherTable(partition)) {
-                    LOG.warn(
-                            "Topic {} was deleted and created again, so partition {} is written from its beginning, over"
-                                    + " the rows of the old one; delete the rows that the new topic lacks.",
-                            partition.topic(),
-                            partition.partition());
-                }
-                offsets.alter(Collections.singletonMap(partition, null));
-                waiting.drop(partition);
-                progress.open(partition, Stored.NOTHING);
-                seeks.put(partition, 0L);
-            }
+            seeks.putAll(restarts.endBatch(this::reload));
+            seeks.keySet().forEach(waiting::drop);
         }
         seeks.putAll(progress.takeSeeks(waiting.full()));
         return seeks;
+    }
+
+    void onEndOfInput() {
+        if (restarts != null) {
+            restarts.onEndOfInput();
+        }
     }
 
     private void forgetVanished(SinkOffsets stored, TopicPartition partition) {

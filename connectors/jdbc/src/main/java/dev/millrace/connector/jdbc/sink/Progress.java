@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Tracks the written offsets of a task's partitions, and decides where the worker reads on.
  *
  * <p>A topic that was deleted and recreated has other records at the stored offsets, and continuing there would lose them
- * silently. So reading starts one record earlier, and that record must be the last written one.
+ * silently. Its id shows that. Not all workers know ids, and a topic can lose its last records in a crash, so reading also starts
+ * one record earlier, and that record must be the last written one.
  *
  * <p>A mark of another table would skip records that this table lacks. So reading starts at the worker's offset, which must
  * have reached the mark.
@@ -34,8 +34,8 @@ final class Progress {
         REWINDING,
         /** Records are dropped for lack of memory. Unlike a pause, this shows whether the topic's source is still at work. */
         SKIMMING,
-        /** The mark is of an earlier topic with this name, or of another table. */
-        RECREATED
+        /** Records are dropped because the mark is a {@link StaleMark}. */
+        STALE
     }
 
     private static final class Position {
@@ -48,6 +48,13 @@ final class Progress {
         /** The table of the mark if it is another one, until a record is accepted. */
         @Nullable
         String otherTable;
+
+        @Nullable
+        String topicId;
+
+        /** Set in the state {@code STALE}. */
+        @Nullable
+        StaleMark stale;
 
         Reading reading = Reading.NORMAL;
 
@@ -81,27 +88,24 @@ final class Progress {
             return mark != null && offset < mark.next() && !unread.contains(offset);
         }
 
+        boolean hasMarkOfOtherTopic() {
+            return mark != null && mark.isOfOtherTopicThan(topicId);
+        }
+
         long readFrom() {
-            if (mark == null) {
+            if (mark == null || hasMarkOfOtherTopic()) {
                 return Math.max(0, start);
             }
             return unread.isEmpty() ? mark.readFrom() : unread.first();
         }
     }
 
-    private final String connector;
-    private final boolean idempotent;
+    private final boolean startsAtBeginning;
     private final Map<TopicPartition, Position> positions = new HashMap<>();
 
-    /**
-     * Creates the tracker.
-     *
-     * @param connector its name, for messages
-     * @param idempotent whether a record may be written twice
-     */
-    Progress(String connector, boolean idempotent) {
-        this.connector = connector;
-        this.idempotent = idempotent;
+    /** @param startsAtBeginning whether a partition without a mark is read from its beginning, not from the worker's offset */
+    Progress(boolean startsAtBeginning) {
+        this.startsAtBeginning = startsAtBeginning;
     }
 
     static TopicPartition partition(SinkRecord record) {
@@ -115,17 +119,18 @@ final class Progress {
 
     /** Returns the offset to read from; null for the worker's. */
     @Nullable
-    Long open(TopicPartition partition, SinkOffsets.Stored stored) {
+    Long open(TopicPartition partition, SinkOffsets.Stored stored, @Nullable String topicId) {
         Position position = new Position();
+        position.topicId = topicId;
         positions.put(partition, position);
         position.mark = stored.mark();
         position.unread = new TreeSet<>(stored.waiting());
-        if (position.mark == null) {
+        if (position.mark == null && !startsAtBeginning) {
             return null;
         }
         position.start = 0;
         position.otherTable = stored.otherTable();
-        return position.otherTable == null ? position.readFrom() : null;
+        return position.otherTable == null || position.hasMarkOfOtherTopic() ? position.readFrom() : null;
     }
 
     void close(TopicPartition partition) {
@@ -139,6 +144,15 @@ final class Progress {
     @Nullable
     Mark mark(TopicPartition partition) {
         return position(partition).mark;
+    }
+
+    @Nullable
+    String topicId(TopicPartition partition) {
+        return position(partition).topicId;
+    }
+
+    boolean hasMarkOfOtherTopic(TopicPartition partition) {
+        return position(partition).hasMarkOfOtherTopic();
     }
 
     /** Separates the records that their marks have passed, which were left waiting, from the others. */
@@ -192,7 +206,6 @@ final class Progress {
      * Returns the records that are not in the database, without those of partitions that will be read again.
      *
      * @param full the partitions whose records have no room
-     * @throws ConnectException when a partition was recreated or has another table, and writing it from its start could duplicate rows
      */
     List<SinkRecord> fresh(Collection<SinkRecord> records, Set<TopicPartition> full) {
         List<SinkRecord> fresh = new ArrayList<>(records.size());
@@ -210,13 +223,15 @@ final class Progress {
                 position.skipTo = position.seen > offset ? position.seen : NONE;
             }
             position.seen = Math.max(position.seen, offset + 1);
-            if (position.reading == Reading.NORMAL
-                    && ((position.otherTable != null && position.isWritten(offset))
-                            || isOfAnotherTopic(record, position))) {
-                if (!idempotent) {
-                    throw new ConnectException(explained(partition, record, position));
-                }
-                position.reading = Reading.RECREATED;
+            StaleMark.Cause cause = position.reading == Reading.NORMAL ? staleness(record, position) : null;
+            if (cause != null) {
+                position.reading = Reading.STALE;
+                position.stale = new StaleMark(
+                        cause,
+                        Objects.requireNonNull(position.mark),
+                        record,
+                        position.otherTable,
+                        !position.unread.isEmpty());
             }
             if (position.reading != Reading.NORMAL) {
                 continue;
@@ -259,56 +274,42 @@ final class Progress {
     }
 
     /**
-     * Returns whether the record belongs to another topic. A record after the mark proves nothing, since compaction may
+     * Returns why the record shows that the mark is stale, or null. A record after the mark proves nothing, since compaction may
      * have removed the one before.
      */
-    private static boolean isOfAnotherTopic(SinkRecord record, Position position) {
-        if (position.verified) {
-            return false;
-        }
+    private static StaleMark.@Nullable Cause staleness(SinkRecord record, Position position) {
         Mark mark = position.mark;
         long offset = record.originalKafkaOffset();
+        if (position.verified) {
+            return null;
+        }
+        if (position.hasMarkOfOtherTopic()) {
+            return StaleMark.Cause.OTHER_TOPIC;
+        }
+        if (position.otherTable != null && position.isWritten(offset)) {
+            return StaleMark.Cause.OTHER_TABLE;
+        }
         boolean isFirst = !position.begun;
         position.begun = true;
         position.verified = mark == null || offset >= mark.next() - 1;
-        return mark != null
-                && ((isFirst && offset < position.readFrom())
-                        || (offset == mark.next() - 1 && !Objects.equals(record.timestamp(), mark.timestamp())));
+        if (mark == null) {
+            return null;
+        }
+        boolean hasSameId = mark.topicId() != null && position.topicId != null;
+        if (isFirst && offset < position.readFrom()) {
+            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.SHORTER_TOPIC;
+        }
+        if (offset == mark.next() - 1 && !Objects.equals(record.timestamp(), mark.timestamp())) {
+            return hasSameId ? StaleMark.Cause.LOST_RECORDS : StaleMark.Cause.OTHER_TOPIC;
+        }
+        return null;
     }
 
-    /**
-     * Explains the cause: the topic or the broker's data was deleted, or it is another broker. A log that ends too early
-     * can also be the same one without its last records, after a power failure; reading it from the start would duplicate
-     * its rows.
-     */
-    private String explained(TopicPartition partition, SinkRecord first, Position position) {
-        long last = Objects.requireNonNull(position.mark).next() - 1;
-        String topic = "topic " + partition.topic() + " partition " + partition.partition();
-        if (position.otherTable != null) {
-            return topic + " was written to table " + position.otherTable + " up to offset " + last
-                    + ", and the settings name another table: restore table.name.format, or set exactly.once.table"
-                    + " to a new table to write these records again";
-        }
-        String reset = "stop the connector, reset its offsets (DELETE /connectors/" + connector
-                + "/offsets) and resume it; empty the table before that if the topic brings the same rows again";
-        if (first.originalKafkaOffset() >= position.readFrom()) {
-            return topic + " is not the one whose records up to offset " + last
-                    + " are in the database: it was deleted and created again. To add its records, " + reset;
-        }
-        return topic + " ends before offset " + last + ", up to which the database has its records."
-                + " If it was deleted and created again, " + reset + ". If it lost its last records in a crash, set the"
-                + " connector's offset to the topic's end instead (PATCH)";
-    }
-
-    /** Returns the partitions to be read from their start, whose marks are void. */
-    List<TopicPartition> recreated() {
-        return positions.keySet().stream()
-                .filter(partition -> position(partition).reading == Reading.RECREATED)
+    List<StaleMark> staleMarks() {
+        return positions.values().stream()
+                .filter(position -> position.reading == Reading.STALE)
+                .map(position -> Objects.requireNonNull(position.stale))
                 .toList();
-    }
-
-    boolean hasOtherTable(TopicPartition partition) {
-        return position(partition).otherTable != null;
     }
 
     /** Returns the offsets of waiting records that the topic has lost. A caller that has noted this may clear the set. */

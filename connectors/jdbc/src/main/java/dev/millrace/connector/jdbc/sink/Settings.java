@@ -15,6 +15,7 @@ public final class Settings {
     static final String DELETE_ENABLED = "delete.enabled";
     static final String AUTO_CREATE = "auto.create";
     static final String AUTO_EVOLVE = "auto.evolve";
+    static final String EVOLVE_REQUIRED = "auto.evolve.required";
     static final String TABLE_NAME_FORMAT = "table.name.format";
     static final String TABLES_MAPPING = "topics.to.tables.mapping";
     static final String TABLE_NORMALIZE = "table.name.normalize";
@@ -33,6 +34,7 @@ public final class Settings {
     static final String FOREIGN_KEY_WAIT_MS = "foreign.key.wait.ms";
     static final String EXACTLY_ONCE = "exactly.once";
     static final String OFFSETS_TABLE = "exactly.once.table";
+    static final String OFFSET_RESET = "exactly.once.offset.reset";
     static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
 
     public static final ConfigDef DEFINITION = ConnectionConfig.define(new ConfigDef())
@@ -47,9 +49,9 @@ public final class Settings {
                     PK_MODE,
                     ConfigDef.Type.STRING,
                     "none",
-                    ConfigDef.CaseInsensitiveValidString.in("none", "kafka", "record_key", "record_value"),
+                    ConfigDef.CaseInsensitiveValidString.in("none", "kafka", "record_key", "record_value", "auto"),
                     ConfigDef.Importance.HIGH,
-                    "The source of the primary key: none; kafka (topic, partition and offset); record_key; record_value.")
+                    "The source of the primary key: none; kafka (topic, partition and offset); record_key; record_value; auto (the record's key, and a record without one is inserted).")
             .define(
                     PK_FIELDS,
                     ConfigDef.Type.LIST,
@@ -62,7 +64,7 @@ public final class Settings {
                     ConfigDef.Type.BOOLEAN,
                     false,
                     ConfigDef.Importance.MEDIUM,
-                    "Whether a record without a value deletes its row. Needs pk.mode=record_key.")
+                    "Whether a record without a value deletes its row. Needs pk.mode=record_key or auto.")
             .define(
                     AUTO_CREATE,
                     ConfigDef.Type.BOOLEAN,
@@ -76,6 +78,12 @@ public final class Settings {
                     ConfigDef.Importance.MEDIUM,
                     "Whether to add missing columns, whose fields must be optional or have a default, and to allow null in"
                             + " a column whose field has vanished or become optional.")
+            .define(
+                    EVOLVE_REQUIRED,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether auto.evolve adds the column of a required field without a default too, as one that allows null.")
             .define(
                     TABLE_NAME_FORMAT,
                     ConfigDef.Type.STRING,
@@ -194,7 +202,14 @@ public final class Settings {
                     new ConfigDef.NonEmptyString(),
                     ConfigDef.Importance.LOW,
                     "The table of the offsets of exactly.once. A row holds connector, topic, partition, the next offset,"
-                            + " the timestamp of the record before it, and the table of the rows.")
+                            + " the timestamp of the record before it, the table of the rows, the topic's id, and a digest of the records without a key.")
+            .define(
+                    OFFSET_RESET,
+                    ConfigDef.Type.STRING,
+                    "worker",
+                    ConfigDef.CaseInsensitiveValidString.in("worker", "earliest"),
+                    ConfigDef.Importance.LOW,
+                    "Where a partition begins if the database has no offset for it: at the worker's offset, or at its earliest record.")
             .define(
                     IDLE_TIMEOUT_MS,
                     ConfigDef.Type.INT,

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import java.util.ArrayList;
@@ -79,8 +80,9 @@ public final class Sink implements AutoCloseable {
                 config.patience(),
                 host.heldBytesMax(),
                 clockMs);
-        this.partitions = new Partitions(stored, new Progress(config.connector(), config.isIdempotent()), waiting);
-        this.writer = new SinkWriter(database, config, partitions, waiting, badRecords);
+        Tables tables = new Tables(database, config.dialect(), config.tableRules());
+        this.partitions = new Partitions(config, stored, waiting, tables);
+        this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
         this.checkedMs = clockMs.getAsLong();
     }
@@ -116,7 +118,8 @@ public final class Sink implements AutoCloseable {
     public void open(Collection<TopicPartition> assigned) {
         behind.release(assigned);
         endIdleTransactions();
-        database.attempt(FAILED, () -> partitions.open(assigned).forEach(context::offset));
+        Map<String, String> topicIds = offsets == null ? Map.of() : TopicIds.of(assigned, context);
+        database.attempt(FAILED, () -> partitions.open(assigned, topicIds).forEach(context::offset));
     }
 
     public void close(Collection<TopicPartition> revoked) {
@@ -161,6 +164,7 @@ public final class Sink implements AutoCloseable {
     public void flush() {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
         put(List.of());
+        partitions.onEndOfInput();
     }
 
     /** Returns the offsets that the worker may commit. */

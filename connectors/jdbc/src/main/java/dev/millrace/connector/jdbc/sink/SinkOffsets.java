@@ -9,9 +9,11 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.ValueException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -27,6 +30,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the {@link Mark} of each partition in a table beside the rows. A mark moves in the transaction that writes the
@@ -59,21 +64,27 @@ final class SinkOffsets {
         static final Stored NOTHING = new Stored(null, Set.of(), null);
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(SinkOffsets.class);
+
     /** No topic has it in its name. */
     private static final char WAITS_AT = '/';
 
     private static final int OFFSETS_PER_STATEMENT = 500;
 
-    /** A table of offsets may lack this column. Its marks then hold for any table. */
-    private static final Column TARGET = new Column("TARGET_TABLE", Schema.OPTIONAL_STRING_SCHEMA, false);
-
-    private static final List<Column> COLUMNS = List.of(
+    private static final List<Column> REQUIRED = List.of(
             new Column("CONNECTOR", Schema.STRING_SCHEMA, true),
             new Column("TOPIC", Schema.STRING_SCHEMA, true),
             new Column("KAFKA_PARTITION", Schema.INT32_SCHEMA, true),
             new Column("NEXT_OFFSET", Schema.INT64_SCHEMA, false),
-            new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false),
-            TARGET);
+            new Column("LAST_TIMESTAMP", Schema.OPTIONAL_INT64_SCHEMA, false));
+
+    /** A table of offsets may lack the last of these columns. Its marks then hold for any table, or for any topic of their name. */
+    private static final List<Column> OPTIONAL = Stream.of("TARGET_TABLE", "TOPIC_ID", "KEYLESS_DIGEST")
+            .map(name -> new Column(name, Schema.OPTIONAL_STRING_SCHEMA, false))
+            .toList();
+
+    private static final List<Column> COLUMNS =
+            Stream.concat(REQUIRED.stream(), OPTIONAL.stream()).toList();
 
     private final Database database;
     private final Dialect dialect;
@@ -117,7 +128,31 @@ final class SinkOffsets {
         }
         table = found.name();
         columns = names(found);
+        if (columns.size() < COLUMNS.size() && config.tableRules().evolves()) {
+            addColumns();
+        }
         return missing;
+    }
+
+    /** The sink works without these columns, so a missing right or a lock does not stop it. */
+    private void addColumns() {
+        for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
+            try {
+                database.define(database.call(handle -> addition(handle.getConnection(), column)));
+            } catch (JdbiException e) {
+                LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
+            }
+        }
+        Catalog.Table found = find();
+        columns = found == null ? columns : names(found);
+    }
+
+    private String addition(Connection connection, Column column) throws SQLException {
+        try {
+            return dialect.addColumn(table, folded(connection, List.of(column)).get(0), ZoneOffset.UTC);
+        } catch (ValueException e) {
+            throw new IllegalStateException("these columns have no defaults", e);
+        }
     }
 
     private Catalog.@Nullable Table find() {
@@ -132,7 +167,9 @@ final class SinkOffsets {
             String name = Catalog.match(column.name(), found.columns().keySet());
             if (name != null) {
                 names.add(name);
-            } else if (!column.equals(TARGET)) {
+            } else if (OPTIONAL.contains(column)) {
+                break;
+            } else {
                 throw new ConnectException("table " + found.name() + " has no column " + column.name()
                         + ", which it needs for offsets; name another table with " + Settings.OFFSETS_TABLE);
             }
@@ -169,10 +206,6 @@ final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
-    private boolean storesTargets() {
-        return columns.size() == COLUMNS.size();
-    }
-
     /** Returns a topic's table as the settings spell it. Transforms that rename topics are unknown here. */
     private String target(String topic) {
         TableNames names = config.rowRules().tables();
@@ -181,13 +214,19 @@ final class SinkOffsets {
 
     /** Returns the values of the columns after the key. */
     private List<@Nullable Object> values(TopicPartition partition, Mark mark) {
-        List<@Nullable Object> values = new ArrayList<>();
-        values.add(mark.next());
-        values.add(mark.timestamp());
-        if (storesTargets()) {
-            values.add(target(partition.topic()));
-        }
-        return values;
+        RecordDigest keyless = mark.keyless();
+        List<@Nullable Object> all = Arrays.<@Nullable Object>asList(
+                mark.next(),
+                mark.timestamp(),
+                target(partition.topic()),
+                mark.topicId(),
+                keyless == null ? null : keyless.text());
+        return new ArrayList<>(all.subList(0, columns.size() - key().size()));
+    }
+
+    /** Reads one of the {@link #OPTIONAL} columns from a row without the connector's name. */
+    private @Nullable String optional(ResultSet row, int index) throws SQLException {
+        return REQUIRED.size() + index < columns.size() ? row.getString(REQUIRED.size() + index) : null;
     }
 
     /** Returns the state of each partition that the connector has written. */
@@ -203,13 +242,15 @@ final class SinkOffsets {
                 .bind(0, connector)
                 .map((row, context) -> {
                     TopicPartition name = new TopicPartition(row.getString(1), row.getInt(2));
-                    String target = storesTargets() ? row.getString(5) : null;
+                    String target = optional(row, 0);
                     if (target != null && !target.equals(target(name.topic()))) {
                         otherTables.put(name, target);
                     }
                     long next = row.getLong(3);
                     long timestamp = row.getLong(4);
-                    return Map.entry(name, new Mark(next, row.wasNull() ? null : timestamp));
+                    Long last = row.wasNull() ? null : timestamp;
+                    return Map.entry(
+                            name, new Mark(next, last, optional(row, 1), RecordDigest.parse(optional(row, 2))));
                 })
                 .forEach(row -> {
                     String topic = row.getKey().topic();
@@ -309,6 +350,15 @@ final class SinkOffsets {
         }
     }
 
+    /** Moves a mark without any rows, unless another task has moved it. The next write then notices that. */
+    void replace(TopicPartition partition, Mark from, Mark to) {
+        try {
+            database.transaction(handle -> move(handle, partition, from, to));
+        } catch (MovedException e) {
+            LOG.debug("mark not replaced: error={}", e.getMessage());
+        }
+    }
+
     /** Rolls back the transactions of lost workers, which lock their marks. Returns whether there was one. */
     boolean endIdleTransactions() {
         String query = dialect.endIdleTransactions();
@@ -337,7 +387,7 @@ final class SinkOffsets {
                         List.copyOf(
                                 stored.getOrDefault(partition, Stored.NOTHING).waiting()));
                 if (offset != null) {
-                    insert(handle, partition, new Mark(offset, null));
+                    insert(handle, partition, Mark.at(offset));
                 }
             });
         });

@@ -63,12 +63,13 @@ final class SinkWriter implements WaitingWriter {
     SinkWriter(
             Database database,
             JdbcSinkConfig config,
+            Tables tables,
             Partitions partitions,
             WaitingRows waiting,
             BadRecords badRecords) {
         this.database = database;
         this.dialect = config.dialect();
-        this.tables = new Tables(database, dialect, config.tableRules());
+        this.tables = tables;
         this.rows = new RowMaker(config.rowRules(), tables, dialect.types());
         this.transactions = new Transactions(database, dialect, config.batchSize());
         this.partitions = partitions;
@@ -122,11 +123,11 @@ final class SinkWriter implements WaitingWriter {
     }
 
     /**
-     * Starts the transaction that writes rows and moves the marks past {@code ends}. The supplier waits for it and tells whether
+     * Starts the transaction that writes rows and moves the marks past the batches. The supplier waits for it and tells whether
      * it was committed, or throws for an outage.
      */
-    BooleanSupplier start(List<SinkRecord> ends, List<Row> changes) {
-        Partitions.Move move = partitions.move(ends, List.of());
+    BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<Row> changes) {
+        Partitions.Move move = partitions.movePast(batches, ends);
         BooleanSupplier transaction = transactions.start(move::store, changes);
         return () -> {
             boolean committed = transaction.getAsBoolean();

@@ -120,7 +120,7 @@ final class WriteBehind implements AutoCloseable {
         }
         awaitRunning();
         if (!failed) {
-            running = writer.start(gatheredEnds, gathered);
+            running = writer.start(batches, gatheredEnds, gathered);
             runningBatches = batches.size();
             runningBytes = gatheredBytes;
             gathered = new ArrayList<>(gathered.size());

@@ -1,11 +1,9 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,12 +82,10 @@ public final class JdbcSourceTask extends SourceTask {
 
     private void read(SourceConfig config) {
         InstantSource clock = InstantSource.system();
-        Dialect dialect = config.connection.dialect();
+
         try (HeapShare heap = new HeapShare(queue::isClosed, queue::awaitWorker);
                 Database database = Database.connect(config.connection)) {
-            Relations relations = new Relations(
-                    new Session(database, SourceDialect.of(dialect), config.getInt(SourceSettings.QUERY_TIMEOUT_MS)),
-                    dialect);
+            Relations relations = config.relationsOf(database);
             session = relations.session();
             ScanFactory factory =
                     new ScanFactory(config, relations, heap, context.offsetStorageReader(), queue::put, clock);

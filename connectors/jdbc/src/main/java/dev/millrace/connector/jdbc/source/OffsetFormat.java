@@ -145,6 +145,11 @@ public final class OffsetFormat {
         return new Position(new Key(values), offset.get(COMPLETED) instanceof Number ms ? ms.longValue() : null);
     }
 
+    /** Returns whether an offset is a position in this order, or in one that it does not name. */
+    boolean hasOrderOf(Map<String, ?> offset) {
+        return offset.get(ORDER) == null || order.equals(offset.get(ORDER));
+    }
+
     private boolean hasAllValues(Map<String, ?> offset) {
         return offset.keySet().stream().allMatch(field -> field.equals(ORDER) || fields.contains(field));
     }

@@ -16,14 +16,19 @@ import org.apache.kafka.connect.source.SourceRecord;
  */
 final class RecordBatches implements Cursor.Output {
 
-    private final String topic;
+    private final TopicNames.Topic topic;
     private final Map<String, String> partition;
     private final OffsetFormat offsets;
     private final RecordKeys keys;
     private final int batchRows;
     private final Consumer<List<SourceRecord>> batches;
 
-    RecordBatches(String topic, ScanPlan plan, RecordKeys keys, int batchRows, Consumer<List<SourceRecord>> batches) {
+    RecordBatches(
+            TopicNames.Topic topic,
+            ScanPlan plan,
+            RecordKeys keys,
+            int batchRows,
+            Consumer<List<SourceRecord>> batches) {
         this.topic = topic;
         this.partition = plan.partitions().get(0);
         this.offsets = plan.offsetFormat();
@@ -47,12 +52,15 @@ final class RecordBatches implements Cursor.Output {
             SourceRecord record = new SourceRecord(
                     partition,
                     offset,
-                    topic,
+                    topic.name(),
                     key.schema(),
                     key.value(),
                     row.value().schema(),
                     row.value());
             keys.addName(record.headers());
+            if (topic.table() != null) {
+                record.headers().add(topic.table());
+            }
             batch.add(record);
             if (isLast || (endsGroup && batch.size() >= batchRows)) {
                 batches.accept(batch);

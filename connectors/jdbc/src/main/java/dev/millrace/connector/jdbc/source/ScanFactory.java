@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ final class ScanFactory {
      *
      * @throws SettingException when the settings don't fit the relation
      */
-    Source open(@Nullable QualifiedName table) {
+    Source open(@Nullable QualifiedName table, TopicNames.Topic topic) {
         Relation relation =
                 table == null ? relations.ofQuery(requireNonNull(config.query)) : relations.ofTable(table.name());
         ScanPlanner planner = new ScanPlanner(config, session.dialect(), table, relation);
@@ -85,24 +86,21 @@ final class ScanFactory {
         RecordKeys keys = new RecordKeys(planner.recordKey());
         RowReader reader = new RowReader(relation.table(), planner.keyColumns(), session.dialect(), config.types);
         List<Scan> scans = planner.plan(taskStart).stream()
-                .map(plan -> scan(relation, plan, reader, keys))
+                .map(plan -> scan(relation, topic, plan, reader, keys))
                 .toList();
-        return new Source(relation.toString(), relation.table(), relation.parents(), scans);
+        return new Source(relation, topic.name(), planner.following(), scans);
     }
 
-    private Scan scan(Relation relation, ScanPlan plan, RowReader reader, RecordKeys keys) {
+    private Scan scan(Relation relation, TopicNames.Topic topic, ScanPlan plan, RowReader reader, RecordKeys keys) {
         KeysetQueries queries = new KeysetQueries(
                 relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
         SortedRows rows = new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions());
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         Cursor cursor = new Cursor(
-                rows,
-                start(plan),
-                batchRows,
-                new RecordBatches(config.topics.of(relation.table()), plan, keys, batchRows, this::send));
+                rows, start(plan, keys), batchRows, new RecordBatches(topic, plan, keys, batchRows, this::send));
         if (plan.kind() instanceof ScanPlan.Bulk bulk) {
             if (bulk.intervalMs() == Scan.ONCE && cursor.position().completedAtMs() == null) {
-                remaining.expect(config.topics.of(relation.table()), relations.estimateRows(relation));
+                remaining.expect(topic.name(), relations.estimateRows(relation));
             }
             return new BulkScan(cursor, !plan.key().isEmpty(), bulk.intervalMs(), clock);
         }
@@ -129,11 +127,19 @@ final class ScanFactory {
                 config.waitsForTransactions() ? () -> session.openTransactions(writersOnly) : List::of, delayMs, clock);
     }
 
-    private Position start(ScanPlan plan) {
+    private Position start(ScanPlan plan, RecordKeys keys) {
         for (Map<String, String> partition : plan.partitions()) {
             Map<String, ?> offset =
                     sentOffsets.containsKey(partition) ? sentOffsets.get(partition) : storedOffsets.offset(partition);
             if (offset != null) {
+                if (config.mode == SourceConfig.Mode.AUTO
+                        && keys.isEmpty()
+                        && !plan.offsetFormat().hasOrderOf(offset)) {
+                    throw new ConnectException(
+                            "its rows have no key and were read with another cursor, so they would double; restore "
+                                    + SourceSettings.CURSOR
+                                    + ", or empty its targets and start again from nothing (--fresh)");
+                }
                 return plan.offsetFormat().read(offset);
             }
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,28 +38,70 @@ record ScanPlanner(
      * @throws SettingException when the relation lacks a column that the mode needs
      */
     List<ScanPlan> plan(Instant taskStart) {
-        List<Map<String, String>> partitions = OffsetFormat.partitions(table);
+
         return switch (config.mode) {
-            case BULK ->
-                List.of(new ScanPlan(
-                        new ScanPlan.Bulk(config.getLong(SourceSettings.POLL_INTERVAL_MS)),
-                        partitions,
-                        uniqueKey(),
-                        null,
-                        Key.NONE));
+            case AUTO ->
+                switch (following()) {
+                    case BY_CURSOR -> byCursor(column(config.cursor(), SourceSettings.CURSOR), taskStart);
+                    case BY_KEY -> List.of(incrementing(primaryKey().get(0), Key.NONE));
+                    case NOT_AT_ALL -> List.of(bulk(Scan.ONCE));
+                };
+            case BULK -> List.of(bulk(config.getLong(SourceSettings.POLL_INTERVAL_MS)));
             case INCREMENTING -> {
                 Long initial = config.getLong(SourceSettings.INCREMENTING_INITIAL);
-                yield List.of(new ScanPlan(
-                        new ScanPlan.Incrementing(true),
-                        partitions,
-                        incrementingKey(),
-                        sql(incrementingColumn()) + " IS NOT NULL",
-                        initial == null ? Key.NONE : Key.of(initial)));
+                yield List.of(incrementing(incrementingColumn(), initial == null ? Key.NONE : Key.of(initial)));
             }
-            case TIMESTAMP -> byTimestamp(uniqueKey(), hasNumberAsKey(), "", taskStart);
+            case TIMESTAMP -> byTimestamp(timestampColumns(), uniqueKey(), hasNumberAsKey(), "", taskStart);
             case TIMESTAMP_INCREMENTING ->
-                byTimestamp(incrementingKey(), true, " AND " + sql(incrementingColumn()) + " IS NOT NULL", taskStart);
+                byTimestamp(
+                        timestampColumns(),
+                        incrementingKey(incrementingColumn()),
+                        true,
+                        " AND " + sql(incrementingColumn()) + " IS NOT NULL",
+                        taskStart);
         };
+    }
+
+    Following following() {
+        if (!config.cursor().isEmpty() && relation.has(List.of(config.cursor()))) {
+            return Following.BY_CURSOR;
+        }
+        return config.isIncremental() && hasNumberAsKey() ? Following.BY_KEY : Following.NOT_AT_ALL;
+    }
+
+    private ScanPlan bulk(long intervalMs) {
+        return new ScanPlan(new ScanPlan.Bulk(intervalMs), OffsetFormat.partitions(table), uniqueKey(), null, Key.NONE);
+    }
+
+    private ScanPlan incrementing(ResultColumn column, Key initial) {
+        return new ScanPlan(
+                new ScanPlan.Incrementing(true),
+                OffsetFormat.partitions(table),
+                incrementingKey(column),
+                sql(column) + " IS NOT NULL",
+                initial);
+    }
+
+    /** SQLite's times are often in columns of text. */
+    private List<ScanPlan> byCursor(ResultColumn cursor, Instant taskStart) {
+        if (cursor.type().isDated()
+                || (!dialect.enforcesTypes() && cursor.type().kind() == ValueKind.TEXT)) {
+            return byTimestamp(List.of(cursor), uniqueKey(), hasNumberAsKey(), "", taskStart);
+        }
+        ScanPlan growing = incrementing(sortable(cursor, SourceSettings.CURSOR), Key.NONE);
+        return cursor.optional()
+                ? List.of(withoutValue(sql(cursor) + " IS NULL", uniqueKey(), hasNumberAsKey()), growing)
+                : List.of(growing);
+    }
+
+    /** Rows with null in the column that orders the others get a scan of their own. */
+    private ScanPlan withoutValue(String filter, Map<String, KeyColumn> key, boolean keyGrows) {
+        return new ScanPlan(
+                keyGrows ? new ScanPlan.Incrementing(false) : new ScanPlan.Bulk(Scan.ONCE),
+                List.of(OffsetFormat.nullTimestampPartition(table)),
+                key,
+                filter,
+                Key.NONE);
     }
 
     /** Returns the condition for rows that no scan reads, or null if there can be none. */
@@ -71,6 +114,10 @@ record ScanPlanner(
 
     /** Returns the fields of a record's key. */
     List<String> recordKey() {
+        if (config.hasOptionalKeys()) {
+            List<ResultColumn> key = hasKeyFields() ? columns(keyFields(), SourceSettings.PK_FIELDS) : primaryKey();
+            return key.stream().map(ResultColumn::name).toList();
+        }
         if (!config.hasRecordKeys()) {
             return List.of();
         }
@@ -86,16 +133,18 @@ record ScanPlanner(
     Set<String> keyColumns() {
         return relation.columns().stream()
                 .map(ResultColumn::name)
-                .filter(column -> primaryKeyNames().stream()
+                .filter(column -> Stream.concat(primaryKeyNames().stream(), recordKey().stream())
                         .anyMatch(name ->
                                 column.equalsIgnoreCase(name) || column.equalsIgnoreCase(Relation.unqualified(name))))
                 .collect(Collectors.toSet());
     }
 
-    /** Rows without a timestamp have no place in the order of time, and get a scan of their own. */
     private List<ScanPlan> byTimestamp(
-            Map<String, KeyColumn> tieBreaker, boolean tieBreakerGrows, String furtherFilter, Instant taskStart) {
-        List<ResultColumn> columns = timestampColumns();
+            List<ResultColumn> columns,
+            Map<String, KeyColumn> tieBreaker,
+            boolean tieBreakerGrows,
+            String furtherFilter,
+            Instant taskStart) {
         KeyColumn time = timeKey(columns);
         TimestampColumn timestamp = new TimestampColumn(time.kind(), config.connection.zone(), dialect);
         Map<String, KeyColumn> key = new LinkedHashMap<>(Map.of(OffsetFormat.TIMESTAMP, time));
@@ -110,13 +159,8 @@ record ScanPlanner(
         if (dialect.enforcesTypes() && !columns.stream().allMatch(ResultColumn::optional)) {
             return List.of(dated);
         }
-        ScanPlan undated = new ScanPlan(
-                tieBreakerGrows ? new ScanPlan.Incrementing(false) : new ScanPlan.Bulk(Scan.ONCE),
-                List.of(OffsetFormat.nullTimestampPartition(table)),
-                tieBreaker,
-                time.expression() + " IS NULL" + furtherFilter,
-                Key.NONE);
-        return List.of(undated, dated);
+        return List.of(
+                withoutValue(time.expression() + " IS NULL" + furtherFilter, tieBreaker, tieBreakerGrows), dated);
     }
 
     private List<ResultColumn> timestampColumns() {
@@ -147,8 +191,8 @@ record ScanPlanner(
                 type.isDated() ? type.kind() : ValueKind.TIMESTAMP);
     }
 
-    private Map<String, KeyColumn> incrementingKey() {
-        return Map.of(OffsetFormat.INCREMENTING, keyColumn(incrementingColumn()));
+    private Map<String, KeyColumn> incrementingKey(ResultColumn column) {
+        return Map.of(OffsetFormat.INCREMENTING, keyColumn(column));
     }
 
     private ResultColumn incrementingColumn() {
@@ -159,10 +203,13 @@ record ScanPlanner(
                     SourceSettings.INCREMENTING_COLUMN,
                     relation + " has no primary key of one whole number; name a column that grows with each row");
         }
-        ResultColumn column = named.isEmpty() ? primaryKey().get(0) : named.get(0);
+        return sortable(named.isEmpty() ? primaryKey().get(0) : named.get(0), SourceSettings.INCREMENTING_COLUMN);
+    }
+
+    private ResultColumn sortable(ResultColumn column, String setting) {
         if (!relation.canSortBy(column)) {
             throw new SettingException(
-                    SourceSettings.INCREMENTING_COLUMN,
+                    setting,
                     "column " + Printable.line(column.name()) + " of " + relation
                             + " has no exact order; choose a whole number, a decimal or text");
         }
@@ -188,7 +235,24 @@ record ScanPlanner(
     }
 
     private List<String> primaryKeyNames() {
-        return relation.primaryKey().isEmpty() ? config.getList(SourceSettings.PK_FIELDS) : relation.primaryKey();
+        if (!relation.primaryKey().isEmpty()) {
+            return relation.primaryKey();
+        }
+        // Pages by a column with nulls would leave rows out.
+        boolean standsIn = !config.hasOptionalKeys()
+                || (hasKeyFields()
+                        && columns(keyFields(), SourceSettings.PK_FIELDS).stream()
+                                .noneMatch(ResultColumn::optional));
+        return standsIn ? keyFields() : List.of();
+    }
+
+    /** Returns whether {@code pk.fields} names columns of this relation. */
+    boolean hasKeyFields() {
+        return !keyFields().isEmpty() && relation.has(keyFields());
+    }
+
+    private List<String> keyFields() {
+        return config.getList(SourceSettings.PK_FIELDS);
     }
 
     private List<ResultColumn> columns(List<String> names, String setting) {

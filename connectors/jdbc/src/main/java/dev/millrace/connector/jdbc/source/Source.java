@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.ArrayList;
@@ -17,22 +18,20 @@ import org.jspecify.annotations.Nullable;
 final class Source {
 
     private final String name;
+    private final String topic;
+    private final Following following;
     private final @Nullable TableName table;
     private final Set<TableName> references;
     private final List<Scan> scans;
     private final List<Source> parents = new ArrayList<>();
     private boolean hasBeenRead;
 
-    /**
-     * Creates the source.
-     *
-     * @param table null for the query
-     * @param references the tables that its foreign keys refer to
-     */
-    Source(String name, @Nullable TableName table, Set<TableName> references, List<Scan> scans) {
-        this.name = name;
-        this.table = table;
-        this.references = references;
+    Source(Relation relation, String topic, Following following, List<Scan> scans) {
+        this.name = relation.toString();
+        this.topic = topic;
+        this.following = following;
+        this.table = relation.table();
+        this.references = relation.parents();
         this.scans = scans;
     }
 
@@ -74,6 +73,14 @@ final class Source {
 
     String name() {
         return name;
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    Following following() {
+        return following;
     }
 
     /** Returns when the next step is due; never, while the source waits for a parent. */

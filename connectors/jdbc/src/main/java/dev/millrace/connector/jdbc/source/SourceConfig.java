@@ -1,11 +1,16 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.source.row.NumericMapping;
 import dev.millrace.connector.jdbc.source.row.TimestampGranularity;
 import dev.millrace.connector.jdbc.source.row.TypeMapping;
+import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +35,7 @@ public final class SourceConfig extends AbstractConfig {
             Pattern.compile("(?i)LIMIT\\s+\\d+|FETCH\\s+(FIRST|NEXT)\\s+\\d+\\s+ROWS\\s+ONLY");
 
     enum Mode {
+        AUTO,
         BULK,
         INCREMENTING,
         TIMESTAMP,
@@ -56,7 +62,10 @@ public final class SourceConfig extends AbstractConfig {
         mode = Mode.valueOf(constant(SourceSettings.MODE));
         tables = new TableFilter(this);
         query = checkedQuery();
-        topics = new TopicNames(getString(SourceSettings.TOPIC_PREFIX), getString(SourceSettings.TOPIC_FORMAT));
+        topics = new TopicNames(
+                getString(SourceSettings.TOPIC_PREFIX),
+                getString(SourceSettings.TOPIC_FORMAT),
+                getBoolean(SourceSettings.TABLE_HEADER));
         String incrementing = getString(SourceSettings.INCREMENTING_COLUMN);
         incrementingColumns = ColumnMapping.of(
                 this, SourceSettings.INCREMENTING_MAPPING, incrementing.isEmpty() ? List.of() : List.of(incrementing));
@@ -71,9 +80,14 @@ public final class SourceConfig extends AbstractConfig {
                     SourceSettings.TIMESTAMP_COLUMNS,
                     "is missing; name the column with the time of a row's last change");
         }
+        if (mode != Mode.AUTO && !cursor().isEmpty()) {
+            throw new SettingException(SourceSettings.CURSOR, "needs mode=auto");
+        }
         String suffix = getString(SourceSettings.QUERY_SUFFIX);
         if (!suffix.isEmpty()
-                && (mode == Mode.BULK || !ROW_LIMIT.matcher(suffix).matches())) {
+                && (mode == Mode.BULK
+                        || mode == Mode.AUTO
+                        || !ROW_LIMIT.matcher(suffix).matches())) {
             throw new SettingException(
                     SourceSettings.QUERY_SUFFIX,
                     "can't follow the connector's own ORDER BY and LIMIT; make it a part of query");
@@ -126,7 +140,7 @@ public final class SourceConfig extends AbstractConfig {
 
     /** Returns false if the rows are known to have no key at which a task could go on. */
     public boolean canResume() {
-        return mode != Mode.BULK
+        return isIncremental()
                 || query == null
                 || !getList(SourceSettings.PK_FIELDS).isEmpty();
     }
@@ -143,6 +157,17 @@ public final class SourceConfig extends AbstractConfig {
         return configs;
     }
 
+    /** Returns the tables in the catalog and schemas of the settings, with their types. */
+    Map<QualifiedName, String> listTables(Relations relations) {
+        return relations.list(getString(SourceSettings.CATALOG_PATTERN), getString(SourceSettings.SCHEMA_PATTERN));
+    }
+
+    Relations relationsOf(Database database) {
+        Dialect dialect = connection.dialect();
+        return new Relations(
+                new Session(database, SourceDialect.of(dialect), getInt(SourceSettings.QUERY_TIMEOUT_MS)), dialect);
+    }
+
     /** Returns whether this task reads the table. */
     boolean owns(QualifiedName table) {
         Map<String, String> settings = originalsStrings();
@@ -150,13 +175,29 @@ public final class SourceConfig extends AbstractConfig {
                 == Integer.parseInt(settings.getOrDefault(TASK_INDEX, "0"));
     }
 
+    /** Returns the cursor's column; empty without one. */
+    String cursor() {
+        return getString(SourceSettings.CURSOR);
+    }
+
+    boolean readsOnce() {
+        return getLong(SourceSettings.POLL_INTERVAL_MS) == Scan.ONCE;
+    }
+
+    /** Returns whether any table may be read on from its last row. */
+    boolean isIncremental() {
+        return mode == Mode.AUTO ? !cursor().isEmpty() || !readsOnce() : mode != Mode.BULK;
+    }
+
     boolean waitsForTransactions() {
-        return mode != Mode.BULK && getBoolean(SourceSettings.WAIT_FOR_TRANSACTIONS);
+        return isIncremental() && getBoolean(SourceSettings.WAIT_FOR_TRANSACTIONS);
     }
 
     /** Returns the name of the setting that holds the mode's rows back. */
     String delaySetting() {
-        return mode == Mode.INCREMENTING ? SourceSettings.INCREMENTING_DELAY_MS : SourceSettings.TIMESTAMP_DELAY_MS;
+        return mode == Mode.INCREMENTING || (mode == Mode.AUTO && cursor().isEmpty())
+                ? SourceSettings.INCREMENTING_DELAY_MS
+                : SourceSettings.TIMESTAMP_DELAY_MS;
     }
 
     boolean hasLongerDelay() {
@@ -169,6 +210,11 @@ public final class SourceConfig extends AbstractConfig {
 
     boolean hasRecordKeys() {
         return constant(SourceSettings.PK_MODE).equals("RECORD_KEY");
+    }
+
+    /** Returns whether the records of tables with a key have it, and others have none. */
+    boolean hasOptionalKeys() {
+        return constant(SourceSettings.PK_MODE).equals("AUTO");
     }
 
     @Nullable

@@ -16,6 +16,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 public final class SourceSettings {
 
     static final String MODE = "mode";
+    static final String CURSOR = "cursor.column.name";
     static final String INCREMENTING_COLUMN = "incrementing.column.name";
     static final String INCREMENTING_MAPPING = "incrementing.column.mapping";
     static final String INCREMENTING_INITIAL = "incrementing.initial";
@@ -27,6 +28,7 @@ public final class SourceSettings {
     static final String TIMESTAMP_DELAY_MS = "timestamp.delay.interval.ms";
     static final String WAIT_FOR_TRANSACTIONS = "wait.for.open.transactions";
     static final String VALIDATE_NON_NULL = "validate.non.null";
+    static final String PATTERNS = "table.patterns";
     static final String WHITELIST = "table.whitelist";
     static final String BLACKLIST = "table.blacklist";
     static final String INCLUDE_LIST = "table.include.list";
@@ -42,6 +44,7 @@ public final class SourceSettings {
     static final String QUERY_RETRIES = "query.retry.attempts";
     static final String TOPIC_PREFIX = "topic.prefix";
     static final String TOPIC_FORMAT = "topic.name.format";
+    static final String TABLE_HEADER = "table.name.header";
     static final String PK_MODE = "pk.mode";
     static final String PK_FIELDS = "pk.fields";
     static final String NUMERIC_MAPPING = "numeric.mapping";
@@ -65,9 +68,15 @@ public final class SourceSettings {
                         MODE,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        in("bulk", "incrementing", "timestamp", "timestamp+incrementing"),
+                        in("auto", "bulk", "incrementing", "timestamp", "timestamp+incrementing"),
                         Importance.HIGH,
-                        "bulk, incrementing, timestamp or timestamp+incrementing.")
+                        "auto, bulk, incrementing, timestamp or timestamp+incrementing.")
+                .define(
+                        CURSOR,
+                        ConfigDef.Type.STRING,
+                        "",
+                        Importance.HIGH,
+                        "For the mode auto: the column with the time of a row's last change, or with a value that grows with each change.")
                 .define(
                         INCREMENTING_COLUMN,
                         ConfigDef.Type.STRING,
@@ -141,6 +150,12 @@ public final class SourceSettings {
     private static ConfigDef tables(ConfigDef definition) {
         return definition
                 .define(
+                        PATTERNS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        Importance.HIGH,
+                        "Tables to read, as names or as patterns with *, each of which must match. A name may be that of a view.")
+                .define(
                         WHITELIST,
                         ConfigDef.Type.LIST,
                         List.of(),
@@ -213,12 +228,18 @@ public final class SourceSettings {
                         Importance.LOW,
                         "The rest of a topic's name, with ${table} and ${schema}. Characters that Kafka refuses become underscores.")
                 .define(
+                        TABLE_HEADER,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether a table's name with blanks, accents or signs travels in a header, so that the JDBC sink keeps it.")
+                .define(
                         PK_MODE,
                         ConfigDef.Type.STRING,
                         "none",
-                        in("none", "record_key"),
+                        in("none", "record_key", "auto"),
                         Importance.MEDIUM,
-                        "record_key makes the primary key the record's key: the value of one column, or a struct of several.")
+                        "record_key makes the primary key the record's key: the value of one column, or a struct of several. auto takes pk.fields if a table has them, else its primary key if it has one.")
                 .define(
                         PK_FIELDS,
                         ConfigDef.Type.LIST,
@@ -240,7 +261,7 @@ public final class SourceSettings {
                                 .map(Enum::name)
                                 .toArray(String[]::new)),
                         Importance.LOW,
-                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, micros_local_datetime_string (in db.timezone, without a zone), and the same with nanos; exact changes no date or time.");
+                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, micros_local_datetime_string (in db.timezone, without a zone), and the same with nanos; exact changes no date or time; exact_local also keeps timestamps without a zone local.");
     }
 
     private static ConfigDef polling(ConfigDef definition) {
@@ -251,7 +272,7 @@ public final class SourceSettings {
                         5_000L,
                         atLeast(Scan.ONCE),
                         Importance.HIGH,
-                        "The pause after a table is read to its end. -1 reads it once: in all with the mode bulk, else at each start.")
+                        "The pause after a table is read to its end. -1 reads it once: in all if it is read whole, else at each start.")
                 .define(
                         TABLE_POLL_INTERVAL_MS,
                         ConfigDef.Type.LONG,

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -65,19 +66,51 @@ final class TableDiscovery {
         if (config.query == null) {
             refreshTables();
         } else if (!started) {
-            sources.put(null, open(null));
+            sources.put(null, open(null, config.topics.ofQuery()));
         }
         ordered = Source.parentsFirst(sources.values());
-        topics = sources.keySet().stream()
-                .map(table -> config.topics.of(table == null ? null : table.name()))
-                .collect(Collectors.joining(","));
+        topics = sources.values().stream().map(Source::topic).collect(Collectors.joining(","));
+        if (config.mode == SourceConfig.Mode.AUTO && config.isIncremental() && config.query == null) {
+            warnOfUnfollowedTables();
+        }
         started = true;
+    }
+
+    private void warnOfUnfollowedTables() {
+        List<String> limits = new ArrayList<>();
+        List<QualifiedName> byKey = tables(Following.BY_KEY);
+        List<QualifiedName> once = tables(Following.NOT_AT_ALL);
+        if (!byKey.isEmpty()) {
+            limits.add("only rows with a higher primary key are read from " + listed(byKey));
+        }
+        if (!once.isEmpty()) {
+            limits.add("no later rows are read from " + listed(once));
+        }
+        if (!limits.isEmpty()) {
+            warn("Without " + (config.cursor().isEmpty() ? "a cursor" : "the column " + Printable.line(config.cursor()))
+                    + ", " + String.join(", and ", limits)
+                    + "; for new and changed rows, a table needs a cursor column with the time of a row's last change");
+        }
+    }
+
+    private List<QualifiedName> tables(Following following) {
+        return sources.entrySet().stream()
+                .filter(source -> source.getValue().following() == following)
+                .map(source -> Objects.requireNonNull(source.getKey()))
+                .toList();
+    }
+
+    private static String listed(List<QualifiedName> tables) {
+        return tables.size() > LISTED_TABLES_MAX
+                ? tables.subList(0, LISTED_TABLES_MAX) + " and more"
+                : tables.toString();
     }
 
     private void refreshTables() {
         List<QualifiedName> selected = select();
+        Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected);
         for (QualifiedName table : List.copyOf(sources.keySet())) {
-            if (!selected.contains(table)) {
+            if (!topicsOfTables.containsKey(table)) {
                 warn(
                         "Table " + table
                                 + " is not read, since it is dropped or renamed; restore it, or name its successor in the settings");
@@ -87,30 +120,28 @@ final class TableDiscovery {
         List<KafkaException> refusals = new ArrayList<>();
         for (QualifiedName table : selected) {
             if (config.owns(table) && !sources.containsKey(table)) {
-                tryOpen(table, refusals).ifPresent(source -> sources.put(table, source));
+                tryOpen(table, topicsOfTables, refusals).ifPresent(source -> sources.put(table, source));
             }
         }
         if (!started
                 && sources.isEmpty()
                 && !refusals.isEmpty()
-                && selected.stream().allMatch(table -> tryOpen(table, refusals).isEmpty())) {
+                && selected.stream().allMatch(table -> tryOpen(table, topicsOfTables, refusals)
+                        .isEmpty())) {
             throw refusals.get(0);
         }
     }
 
     private List<QualifiedName> select() {
-        List<QualifiedName> all = relations.list(
-                config.getString(SourceSettings.CATALOG_PATTERN),
-                config.getString(SourceSettings.SCHEMA_PATTERN),
-                config.tables.types());
-        List<QualifiedName> selected =
-                all.stream().filter(config.tables::selects).toList();
+        Map<QualifiedName, String> found = config.listTables(relations);
+        if (!started && config.readsOnce()) {
+            config.tables.requireMatches(found);
+        }
+        List<QualifiedName> all = config.tables.candidates(found);
+        List<QualifiedName> selected = config.tables.select(found);
         List<String> missing = config.tables.missing(all);
         if (selected.isEmpty()) {
-            String known = "the database has "
-                    + (all.size() > LISTED_TABLES_MAX
-                            ? all.subList(0, LISTED_TABLES_MAX) + " and more"
-                            : all.toString());
+            String known = "the database has " + listed(all);
             if (!started && !missing.isEmpty()) {
                 throw new SettingException(
                         SourceSettings.WHITELIST,
@@ -121,16 +152,17 @@ final class TableDiscovery {
         }
         missing.forEach(name ->
                 warn("Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
-        config.topics.requireDistinct(selected);
+
         return selected;
     }
 
-    /** A table that the user has not named, and that lacks a column or a right, does not stop the others. */
-    private Optional<Source> tryOpen(QualifiedName table, List<KafkaException> refusals) {
+    /** A table that the user has not named, and that lacks a column or a right, does not stop the others. The mode auto is for copies, and leaves out none. */
+    private Optional<Source> tryOpen(
+            QualifiedName table, Map<QualifiedName, TopicNames.Topic> topicsOfTables, List<KafkaException> refusals) {
         try {
-            return Optional.of(open(table));
+            return Optional.of(open(table, Objects.requireNonNull(topicsOfTables.get(table))));
         } catch (SettingException | UnreadableException e) {
-            if (config.tables.isByName()) {
+            if (config.tables.isByName() || config.mode == SourceConfig.Mode.AUTO) {
                 throw e;
             }
             warn("Table " + table + " is left out; correct this, or name it in table.blacklist: " + e.getMessage());
@@ -139,11 +171,11 @@ final class TableDiscovery {
         }
     }
 
-    private Source open(@Nullable QualifiedName table) {
+    private Source open(@Nullable QualifiedName table, TopicNames.Topic topic) {
         String name = table == null ? "the query" : "table " + table;
         Database database = relations.session().database();
         try {
-            return factory.open(table);
+            return factory.open(table, topic);
         } catch (JdbiException e) {
             throw database.isTransient(e) ? e : new UnreadableException(name, database, e);
         } catch (ConnectException e) {

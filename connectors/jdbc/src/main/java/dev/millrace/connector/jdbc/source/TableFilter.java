@@ -1,10 +1,12 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.values.NearestName;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -21,22 +23,29 @@ final class TableFilter {
             Set.of("TABLE", "PARTITIONED TABLE", "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW");
 
     private final List<String> named;
+    private final List<String> patterns;
     private final List<Pattern> included;
     private final List<Pattern> excluded;
     private final Set<String> types;
 
     TableFilter(AbstractConfig settings) {
         named = settings.getList(SourceSettings.WHITELIST);
-        included = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
+        patterns = settings.getList(SourceSettings.PATTERNS);
+        List<Pattern> listed = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
+        if (!patterns.isEmpty() && !listed.isEmpty()) {
+            throw new SettingException(
+                    SourceSettings.PATTERNS, "table.whitelist or table.include.list is set too; remove one of them");
+        }
+        included = patterns.isEmpty()
+                ? listed
+                : patterns.stream().map(TableFilter::wildcard).toList();
         excluded = patterns(settings, SourceSettings.BLACKLIST, SourceSettings.EXCLUDE_LIST);
         if (!named.isEmpty() && included.size() > named.size()) {
             throw new SettingException(SourceSettings.INCLUDE_LIST, "table.whitelist is set too; remove one of them");
         }
-        types = named.isEmpty()
-                ? settings.getList(SourceSettings.TABLE_TYPES).stream()
-                        .map(type -> type.toUpperCase(Locale.ROOT))
-                        .collect(Collectors.toSet())
-                : ALL_TYPES;
+        types = settings.getList(SourceSettings.TABLE_TYPES).stream()
+                .map(type -> type.toUpperCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     private static List<Pattern> patterns(AbstractConfig settings, String names, String expressions) {
@@ -45,6 +54,14 @@ final class TableFilter {
                                 .map(name -> pattern(names, Pattern.quote(name.replaceAll("[\"`]", "")))),
                         settings.getList(expressions).stream().map(expression -> pattern(expressions, expression)))
                 .toList();
+    }
+
+    private static Pattern wildcard(String pattern) {
+        return pattern(
+                SourceSettings.PATTERNS,
+                Stream.of(pattern.replaceAll("[\"`]", "").split("\\*", -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining(".*")));
     }
 
     static Pattern pattern(String setting, String expression) {
@@ -67,14 +84,59 @@ final class TableFilter {
         return !named.isEmpty();
     }
 
-    Set<String> types() {
-        return types;
+    /**
+     * Returns the tables to read.
+     *
+     * @param all the tables of the database, with their types
+     */
+    List<QualifiedName> select(Map<QualifiedName, String> all) {
+        return all.entrySet().stream()
+                .filter(table -> selects(table.getKey(), table.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    boolean selects(QualifiedName table) {
-        return (included.isEmpty() || included.stream().anyMatch(table::matches))
+    private boolean selects(QualifiedName table, String type) {
+        boolean isNamed = isByName()
+                || IntStream.range(0, patterns.size())
+                        .anyMatch(i -> !patterns.get(i).contains("*") && table.matches(included.get(i)));
+        return (isNamed ? ALL_TYPES : types).contains(type)
+                && (included.isEmpty() || included.stream().anyMatch(table::matches))
                 && excluded.stream().noneMatch(table::matches)
-                && (isByName() || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+                && (isNamed || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+    }
+
+    /** Returns the tables that the settings could name. */
+    List<QualifiedName> candidates(Map<QualifiedName, String> all) {
+        Set<String> wanted = isByName() || !patterns.isEmpty() ? ALL_TYPES : types;
+        return all.entrySet().stream()
+                .filter(table -> wanted.contains(table.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Refuses the first of {@code table.patterns} that matches no table. */
+    void requireMatches(Map<QualifiedName, String> all) {
+        for (int i = 0; i < patterns.size(); i++) {
+            Pattern pattern = included.get(i);
+            Set<String> wanted = patterns.get(i).contains("*") ? types : ALL_TYPES;
+            if (all.entrySet().stream()
+                    .noneMatch(table ->
+                            wanted.contains(table.getValue()) && table.getKey().matches(pattern))) {
+                String name = patterns.get(i);
+                List<String> known = candidates(all).stream()
+                        .map(table -> name.contains(".")
+                                ? String.join(".", table.name().parts())
+                                : table.name().table())
+                        .toList();
+                throw new SettingException(
+                        SourceSettings.PATTERNS,
+                        Printable.line("no table matches '" + name + "'"
+                                + NearestName.of(name, known)
+                                        .map(nearest -> ": did you mean " + nearest + "?")
+                                        .orElse(", and the database has none; check its URL")));
+            }
+        }
     }
 
     /** Returns the named tables that are not among these. */

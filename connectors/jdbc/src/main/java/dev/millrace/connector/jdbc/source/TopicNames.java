@@ -1,17 +1,28 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Names the topics of tables. */
-record TopicNames(String prefix, String format) {
+/**
+ * Names the topics of tables.
+ *
+ * @param keepsNames whether records have a {@link TableHeader} where they need one
+ */
+record TopicNames(String prefix, String format, boolean keepsNames) {
+
+    /** The topic of a table or of the query, and the header for its records. */
+    record Topic(String name, @Nullable Header table) {}
 
     static final String TABLE = "${table}";
     private static final String SCHEMA = "${schema}";
@@ -20,6 +31,7 @@ record TopicNames(String prefix, String format) {
     TopicNames {
         check(SourceSettings.TOPIC_PREFIX, prefix);
         check(SourceSettings.TOPIC_FORMAT, format.replace(TABLE, "").replace(SCHEMA, ""));
+        keepsNames = keepsNames && format.equals(TABLE);
     }
 
     private static void check(String setting, String text) {
@@ -31,27 +43,58 @@ record TopicNames(String prefix, String format) {
         }
     }
 
-    /** Returns the topic of a table, or of the query for null. */
-    String of(@Nullable TableName table) {
-        if (table == null) {
-            return prefix;
-        }
-        String schema = table.parts().size() > 1 ? table.parts().get(0) : "main";
-        return prefix
-                + ILLEGAL.matcher(format.replace(SCHEMA, schema).replace(TABLE, table.table()))
-                        .replaceAll("_");
+    Topic ofQuery() {
+        return new Topic(prefix, null);
     }
 
-    /** Refuses tables that would share a topic, unless the format names one topic for many tables. */
-    void requireDistinct(List<QualifiedName> tables) {
-        Map<String, QualifiedName> topics = new HashMap<>();
+    /**
+     * Returns the topics of tables. Kept names that a topic can't tell apart end in their hash.
+     *
+     * @throws SettingException for tables that would share a topic, unless the format names one topic for many tables
+     */
+    Map<QualifiedName, Topic> of(List<QualifiedName> tables) {
+        Map<String, Long> uses =
+                tables.stream().collect(Collectors.groupingBy(table -> spelling(table.name()), Collectors.counting()));
+        Map<QualifiedName, Topic> topics = new HashMap<>();
+        Map<String, QualifiedName> owners = new HashMap<>();
         for (QualifiedName table : tables) {
-            QualifiedName other = topics.put(of(table.name()), table);
+            String name = table.name().table();
+            String spelling = spelling(table.name());
+            if (keepsNames && uses.getOrDefault(spelling, 0L) > 1 && !spelling.equals(name)) {
+                spelling += "-" + Integer.toHexString(name.hashCode());
+            }
+            QualifiedName other = owners.put(spelling, table);
             if (other != null && format.contains(TABLE)) {
                 throw new SettingException(
                         SourceSettings.TOPIC_FORMAT,
-                        "tables " + other + " and " + table + " would share the topic " + of(table.name())
+                        "tables " + other + " and " + table + " would share the topic " + prefix + spelling
                                 + "; set it to ${schema}.${table}, or leave one table out");
+            }
+            topics.put(table, new Topic(prefix + spelling, keepsNames ? TableHeader.header(name, spelling) : null));
+        }
+        if (keepsNames) {
+            requireDistinctInAnyCase(tables);
+        }
+        return topics;
+    }
+
+    private String spelling(TableName table) {
+        String schema = table.parts().size() > 1 ? table.parts().get(0) : "main";
+        return ILLEGAL.matcher(format.replace(SCHEMA, schema).replace(TABLE, table.table()))
+                .replaceAll("_");
+    }
+
+    /** The JDBC sink finds tables in any case. */
+    private static void requireDistinctInAnyCase(List<QualifiedName> tables) {
+        Map<String, QualifiedName> names = new HashMap<>();
+        for (QualifiedName table : tables) {
+            QualifiedName other = names.put(table.name().table().toLowerCase(Locale.ROOT), table);
+            if (other != null) {
+                throw new SettingException(
+                        SourceSettings.TABLE_HEADER,
+                        "tables " + other + " and " + table
+                                + " differ in letter case only, so a sink would write them to"
+                                + " one table; rename one, or create both in the target and set this to false");
             }
         }
     }

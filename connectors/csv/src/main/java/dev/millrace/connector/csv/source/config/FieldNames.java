@@ -1,10 +1,9 @@
 package dev.millrace.connector.csv.source.config;
 
+import dev.millrace.connector.values.NearestName;
 import dev.millrace.connector.values.SettingException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Checks the names of the settings {@code field.NAME.SETTING}. */
 final class FieldNames {
@@ -39,24 +38,11 @@ final class FieldNames {
     /** Returns the setting with the smallest distance. */
     private static String nearest(String key) {
         String prefix = key.substring(0, key.lastIndexOf('.') + 1);
-        return Settings.OF_FIELDS.stream()
-                .map(setting -> prefix + setting)
-                .min(Comparator.comparingInt(setting -> lettersToChange(key, setting)))
+        return NearestName.of(
+                        key,
+                        Settings.OF_FIELDS.stream()
+                                .map(setting -> prefix + setting)
+                                .toList())
                 .orElseThrow();
-    }
-
-    /** Returns the Levenshtein distance. */
-    private static int lettersToChange(String from, String to) {
-        int[] distance = IntStream.rangeClosed(0, to.length()).toArray();
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = distance[0];
-            distance[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = distance[j];
-                distance[j] = Math.min(replaced, Math.min(distance[j], distance[j - 1]) + 1);
-            }
-        }
-        return distance[to.length()];
     }
 }

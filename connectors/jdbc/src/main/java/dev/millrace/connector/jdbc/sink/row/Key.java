@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink.row;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The driver's values for the columns of a key. Numbers of different classes are equal by their values, as in SQL. */
@@ -18,6 +19,11 @@ public final class Key {
 
     public List<Object> values() {
         return values;
+    }
+
+    static boolean isSame(@Nullable Object one, @Nullable Object other) {
+        return Objects.deepEquals(one, other)
+                || (one != null && other != null && comparable(one).equals(comparable(other)));
     }
 
     private static Object comparable(Object value) {

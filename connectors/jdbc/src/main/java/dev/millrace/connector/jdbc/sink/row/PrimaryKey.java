@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import java.util.List;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * The source of a row's primary key.
@@ -15,7 +16,9 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         /** Topic, partition and offset. */
         KAFKA,
         RECORD_KEY,
-        RECORD_VALUE
+        RECORD_VALUE,
+        /** The record's key, if it has one. */
+        AUTO
     }
 
     /** The default column names. */
@@ -31,5 +34,14 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         if (mode == Mode.KAFKA && fields.size() != KAFKA_COLUMNS.size()) {
             throw new IllegalArgumentException("three names are needed: for the topic, the partition and the offset");
         }
+    }
+
+    public boolean usesRecordKey() {
+        return mode == Mode.RECORD_KEY || mode == Mode.AUTO;
+    }
+
+    /** Returns whether a record is written without a key. */
+    boolean isAbsentFrom(SinkRecord record) {
+        return mode == Mode.NONE || (mode == Mode.AUTO && record.key() == null);
     }
 }

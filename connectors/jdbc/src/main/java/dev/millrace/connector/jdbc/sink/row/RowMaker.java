@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -88,7 +89,7 @@ public final class RowMaker {
             whole &= values[i] != UNAVAILABLE;
         }
         Input copy = mapping.keyInValue();
-        if (copy != null && !Objects.deepEquals(values[0], value(record, copy, target, 0))) {
+        if (copy != null && !Key.isSame(values[0], value(record, copy, target, 0))) {
             throw new RowException(
                     place(target, 0)
                             + " has one value in the record's key and another in its value; name the key's column with pk.fields");
@@ -96,7 +97,7 @@ public final class RowMaker {
         if (!whole) {
             return partial(target, values);
         }
-        return new Row(record.value() == null ? Row.Action.DELETE : rules.action(), target, values, null);
+        return new Row(record.value() == null ? Row.Action.DELETE : rules.actionOf(record), target, values, null);
     }
 
     /** Forgets the known tables, which may have changed. */
@@ -114,7 +115,7 @@ public final class RowMaker {
                 throw new ValueException("is part of the primary key and null");
             }
             if (UnavailableValue.is(given)) {
-                if (isKey || rules.action() == Row.Action.INSERT) {
+                if (isKey || !rules.isIdempotent(record)) {
                     throw new ValueException(UnavailableValue.REASON);
                 }
                 return UNAVAILABLE;
@@ -158,14 +159,15 @@ public final class RowMaker {
     }
 
     private Mapping mapping(SinkRecord record) throws RowException {
-        boolean usesKey = rules.primaryKey().mode() == PrimaryKey.Mode.RECORD_KEY;
+        boolean usesKey = rules.primaryKey().usesRecordKey();
         Object keyForm = usesKey ? form(record.keySchema(), record.key()) : null;
         Object valueForm = form(record.valueSchema(), record.value());
         String keyColumn = shapes.infersKey(record) ? KeyColumn.of(record) : null;
-        if (last != null && last.getKey().is(record.topic(), keyForm, valueForm, keyColumn)) {
+        String topic = Objects.requireNonNullElse(TableHeader.of(record), record.topic());
+        if (last != null && last.getKey().is(topic, keyForm, valueForm, keyColumn)) {
             return last.getValue();
         }
-        ShapeKey key = new ShapeKey(record.topic(), copy(keyForm), copy(valueForm), keyColumn);
+        ShapeKey key = new ShapeKey(topic, copy(keyForm), copy(valueForm), keyColumn);
         Mapping mapping = mappings.get(key);
         if (mapping == null) {
             mapping = mapping(shapes.of(record), record.value() == null);
@@ -211,7 +213,7 @@ public final class RowMaker {
             throw new ConnectException("table " + target.table()
                     + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");
         }
-        if (rules.action() == Row.Action.UPSERT && !deletes) {
+        if (rules.action() == Row.Action.UPSERT && !deletes && all.keys() > 0) {
             tables.requireUniqueKey(target);
         }
         return new Mapping(target, inputs, shape.keyInValue());

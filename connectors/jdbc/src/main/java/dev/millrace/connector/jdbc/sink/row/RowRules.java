@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.sql.Column;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * The settings for the conversion of records to rows.
@@ -35,5 +36,15 @@ public record RowRules(
         boolean includes(String name) {
             return whitelist.isEmpty() || whitelist.contains(name);
         }
+    }
+
+    /** Returns the action of a record with a value. */
+    Row.Action actionOf(SinkRecord record) {
+        return primaryKey.isAbsentFrom(record) ? Row.Action.INSERT : action;
+    }
+
+    /** Returns whether a record may be written twice. */
+    public boolean isIdempotent(SinkRecord record) {
+        return actionOf(record) != Row.Action.INSERT;
     }
 }

@@ -59,7 +59,10 @@ final class Shapes {
         if (record.value() == null && !rules.deletes()) {
             throw new RowException("the record has no value; with delete.enabled=true that deletes its row");
         }
-        TableName table = rules.tables().of(record.topic());
+        if (record.value() == null && rules.primaryKey().isAbsentFrom(record)) {
+            throw new RowException("the record has neither a key nor a value");
+        }
+        TableName table = rules.tables().of(record);
         Map<String, Input> value = record.value() == null ? Map.of() : value(record, table);
         List<Input> inputs = new ArrayList<>(keys(record, table, value));
         List<String> keys = inputs.stream().map(key -> key.column().name()).toList();
@@ -76,7 +79,8 @@ final class Shapes {
 
     /** Returns whether the key is a single value whose column the settings don't name. */
     boolean infersKey(SinkRecord record) {
-        return rules.primaryKey().mode() == PrimaryKey.Mode.RECORD_KEY
+        return rules.primaryKey().usesRecordKey()
+                && record.key() != null
                 && rules.primaryKey().fields().isEmpty()
                 && !hasFields(record.key());
     }
@@ -94,7 +98,8 @@ final class Shapes {
                         asKey(typed(names.get(0), Schema.STRING_SCHEMA, SinkRecord::originalTopic)),
                         asKey(typed(names.get(1), Schema.INT32_SCHEMA, SinkRecord::originalKafkaPartition)),
                         asKey(typed(names.get(2), Schema.INT64_SCHEMA, SinkRecord::originalKafkaOffset)));
-            case RECORD_KEY -> recordKey(record, table, value.keySet());
+            case RECORD_KEY -> recordKey(record, table, value);
+            case AUTO -> record.key() == null ? List.of() : recordKey(record, table, value);
             case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(table, value.keySet()) : names, "value");
         };
     }
@@ -109,8 +114,7 @@ final class Shapes {
         return found.isEmpty() || found.size() < primaryKey.size() ? List.copyOf(names) : found;
     }
 
-    private List<Input> recordKey(SinkRecord record, TableName table, Collection<String> valueFields)
-            throws RowException {
+    private List<Input> recordKey(SinkRecord record, TableName table, Map<String, Input> value) throws RowException {
         List<String> names = rules.primaryKey().fields();
         Object key = record.key();
         if (key == null) {
@@ -133,12 +137,15 @@ final class Shapes {
         if (names.size() > 1) {
             throw new RowException("the key is a single value: pk.fields must name the one column for it");
         }
-        String name = names.isEmpty() ? keyColumn(record, table, valueFields) : names.get(0);
-        return List.of(asKey(single(name, table, record.keySchema(), key, SinkRecord::key)));
+        String name = names.isEmpty() ? keyColumn(record, table, value) : names.get(0);
+        Input single = single(name, table, record.keySchema(), key, SinkRecord::key);
+        // A job may have read a number as a key of text.
+        Input field = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? value.get(name) : null;
+        return List.of(asKey(field == null ? single : new Input(field.column(), single.schema(), single.source())));
     }
 
     /** Returns the column that the key's source has named; if the table has none such, that of its primary key. */
-    private String keyColumn(SinkRecord record, TableName wanted, Collection<String> valueFields) throws RowException {
+    private String keyColumn(SinkRecord record, TableName wanted, Map<String, Input> value) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = existing.apply(wanted);
         if (table != null
@@ -146,11 +153,14 @@ final class Shapes {
                 && (name == null || Catalog.match(name, table.columns().keySet()) == null)) {
             name = table.primaryKey().get(0);
         }
+        if (name == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
+            name = KeyField.choose(record, value);
+        }
         if (name == null) {
             throw new RowException("the key is a single value, and there is no table " + wanted
                     + " with a primary key of one column: pk.fields must name the one column for it");
         }
-        String field = Catalog.match(name, valueFields);
+        String field = Catalog.match(name, value.keySet());
         return field == null ? name : field;
     }
 

@@ -1,9 +1,11 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
  * Names the tables of topics.
@@ -19,6 +21,12 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
 
     public TableNames {
         mapping = Map.copyOf(mapping);
+    }
+
+    /** Returns the table of a record. A name that the record's source has given stays as it is. */
+    public TableName of(SinkRecord record) {
+        String given = TableHeader.of(record);
+        return given == null || mapping.containsKey(record.topic()) ? of(record.topic()) : TableName.of(format, given);
     }
 
     public TableName of(String topic) {

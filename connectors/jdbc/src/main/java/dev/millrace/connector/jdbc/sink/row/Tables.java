@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.connect.data.ConnectSchema;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +37,17 @@ public final class Tables {
      * The settings for tables.
      *
      * @param types of the tables to write to, as the driver names them
+     * @param addsRequired whether a required field without a default gets a new column too
      * @param foldsNames whether new names get the case of the database's unquoted names
      * @param zone in which default values that are moments are stored
      */
-    public record Rules(Set<String> types, boolean creates, boolean evolves, boolean foldsNames, ZoneId zone) {}
+    public record Rules(
+            Set<String> types,
+            boolean creates,
+            boolean evolves,
+            boolean addsRequired,
+            boolean foldsNames,
+            ZoneId zone) {}
 
     private final Database database;
     private final Dialect dialect;
@@ -144,6 +153,17 @@ public final class Tables {
         return true;
     }
 
+    /** Returns whether a table is missing or has no rows. */
+    public boolean isEmpty(TableName wanted) {
+        return read(wanted)
+                .map(table -> database.call(
+                        handle -> handle.createQuery("SELECT 1 FROM " + dialect.quote(table.name()) + " LIMIT 1")
+                                .mapTo(Integer.class)
+                                .findFirst()
+                                .isEmpty()))
+                .orElse(true);
+    }
+
     void forget() {
         existing.clear();
     }
@@ -189,7 +209,10 @@ public final class Tables {
             check(table, column, shape);
         }
         for (Column column : missing) {
-            Column real = new Column(created(column.name()), column.type(), false);
+            Column real = new Column(
+                    created(column.name()),
+                    hasNoValueForOldRows(column) ? optional(column.type()) : column.type(),
+                    false);
             checkLength("column", real.name(), "the ReplaceField transform");
             LOG.info("adds table={} column={}", table.name(), Printable.line(real.name()));
             define(dialect.addColumn(table.name(), real, rules.zone()), () -> read(shape.table())
@@ -230,10 +253,28 @@ public final class Tables {
             throw new RowException(lacks + " of topic " + shape.topic()
                     + "; add it, set auto.evolve=true, or leave the field out with fields.whitelist");
         }
-        if (!column.nullable() && column.type().defaultValue() == null) {
+        if (hasNoValueForOldRows(column) && !rules.addsRequired()) {
             throw new RowException(lacks + " and can't be given one: rows that are there would have no value; make the"
-                    + " field optional, give it a default, or add the column by hand");
+                    + " field optional, give it a default, add the column by hand, or set auto.evolve.required=true");
         }
+    }
+
+    private static boolean hasNoValueForOldRows(Column column) {
+        return !column.nullable() && column.type().defaultValue() == null;
+    }
+
+    private static Schema optional(Schema type) {
+        return new ConnectSchema(
+                type.type(),
+                true,
+                null,
+                type.name(),
+                type.version(),
+                type.doc(),
+                type.parameters(),
+                type.type() == Schema.Type.STRUCT ? type.fields() : null,
+                type.type() == Schema.Type.MAP ? type.keySchema() : null,
+                type.type() == Schema.Type.MAP || type.type() == Schema.Type.ARRAY ? type.valueSchema() : null);
     }
 
     private String created(String name) {

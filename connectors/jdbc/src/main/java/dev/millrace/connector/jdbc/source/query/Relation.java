@@ -62,6 +62,12 @@ public record Relation(
         return columns.get(names.indexOf(found));
     }
 
+    /** Returns whether it has these columns, in any letter case. */
+    public boolean has(List<String> names) {
+        List<String> own = columns.stream().map(ResultColumn::name).toList();
+        return names.stream().allMatch(name -> Catalog.match(name, own) != null);
+    }
+
     /** Returns a column's name without that of its table. */
     public static String unqualified(String name) {
         return name.substring(name.lastIndexOf('.') + 1);

@@ -13,6 +13,7 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -33,16 +34,16 @@ public record Relations(Session session, Dialect dialect) {
             Set.of("information_schema", "pg_catalog", "mysql", "performance_schema", "sys");
 
     /**
-     * Lists the users' tables of these types.
+     * Lists the users' tables with their types, as {@link Catalog#tableType} names them.
      *
      * @param catalog null for the connection's own
      * @param schemaPattern as in LIKE; null for all
      */
-    public List<QualifiedName> list(@Nullable String catalog, @Nullable String schemaPattern, Set<String> types) {
+    public Map<QualifiedName, String> list(@Nullable String catalog, @Nullable String schemaPattern) {
         return session.database().call(handle -> {
             Connection connection = handle.getConnection();
             String database = dialect.schemasAreCatalogs() ? null : connection.getCatalog();
-            List<QualifiedName> tables = new ArrayList<>();
+            Map<QualifiedName, String> tables = new LinkedHashMap<>();
             try (ResultSet rows = connection
                     .getMetaData()
                     .getTables(catalog == null ? connection.getCatalog() : catalog, schemaPattern, "%", null)) {
@@ -50,8 +51,8 @@ public record Relations(Session session, Dialect dialect) {
                     String schema = rows.getString(dialect.schemasAreCatalogs() ? "TABLE_CAT" : "TABLE_SCHEM");
                     String name = rows.getString("TABLE_NAME");
                     boolean system = schema != null && SYSTEM_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT));
-                    if (!system && types.contains(Catalog.tableType(rows))) {
-                        tables.add(new QualifiedName(database, name(schema, name)));
+                    if (!system) {
+                        tables.put(new QualifiedName(database, name(schema, name)), Catalog.tableType(rows));
                     }
                 }
             }

@@ -29,7 +29,9 @@ public enum TimestampGranularity {
     NANOS_ISO_DATETIME_STRING,
     NANOS_LOCAL_DATETIME_STRING,
     /** Changes no date or time, and so also sets the types of times of day. */
-    EXACT;
+    EXACT,
+    /** The same, and timestamps without a zone stay local. */
+    EXACT_LOCAL;
 
     static final int MILLIS = 3;
     private static final int MICROS = 6;
@@ -47,7 +49,7 @@ public enum TimestampGranularity {
             case NANOS_ISO_DATETIME_STRING -> iso(NANOS);
             case MICROS_LOCAL_DATETIME_STRING -> local(MICROS, zone);
             case NANOS_LOCAL_DATETIME_STRING -> local(NANOS, zone);
-            case EXACT -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
+            case EXACT, EXACT_LOCAL -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
         };
     }
 

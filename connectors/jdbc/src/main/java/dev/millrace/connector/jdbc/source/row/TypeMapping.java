@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.source.dialect.ValueKind;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.Times;
 import java.time.Instant;
@@ -38,11 +39,11 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
 
     /** Returns the mapping whose fields have no stand-ins for values. */
     TypeMapping exact() {
-        return new TypeMapping(NumericMapping.NONE, TimestampGranularity.EXACT, zone);
+        return new TypeMapping(NumericMapping.NONE, keepsTimes() ? granularity : TimestampGranularity.EXACT, zone);
     }
 
     boolean keepsTimes() {
-        return granularity == TimestampGranularity.EXACT;
+        return granularity == TimestampGranularity.EXACT || granularity == TimestampGranularity.EXACT_LOCAL;
     }
 
     FieldType fieldType(ResultType column) {
@@ -69,6 +70,10 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                                 ? FieldType.exact(LogicalType.ZONED_TIME)
                                 : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
                     case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
+                        if (granularity == TimestampGranularity.EXACT_LOCAL && column.kind() == ValueKind.TIMESTAMP) {
+                            FieldType local = FieldType.exact(LogicalType.ISO_TIMESTAMP);
+                            yield new FieldType(local.schema(), value -> localTimestamp(value, local.conversion()));
+                        }
                         FieldType instants = granularity.fieldType(zone);
                         yield new FieldType(instants.schema(), value -> timestamp(value, instants.conversion()));
                     }
@@ -114,6 +119,14 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
             return value == SpecialDate.INFINITY ? Times.INFINITY : Times.NEGATIVE_INFINITY;
         }
         return standIn((SpecialDate) value, ofInstant);
+    }
+
+    /** A column of SQLite may have moments too. */
+    private Object localTimestamp(Object value, UnaryOperator<Object> ofLocal) {
+        if (value instanceof OffsetDateTime zoned) {
+            return ofLocal.apply(LocalDateTime.ofInstant(zoned.toInstant(), zone));
+        }
+        return value instanceof LocalDateTime ? ofLocal.apply(value) : timestamp(value, ofLocal);
     }
 
     private Inexact standIn(SpecialDate special, UnaryOperator<Object> ofInstant) {

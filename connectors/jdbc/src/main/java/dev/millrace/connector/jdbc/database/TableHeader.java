@@ -1,0 +1,51 @@
+package dev.millrace.connector.jdbc.database;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the name of a table that a topic can't spell from the source to the sink. The header's text is {@code
+ * table:SPELLING:NAME}: the table's part of the topic's name, and its own name in URL encoding. It counts only while the
+ * record's topic is that spelling, since jobs and transforms keep the headers of records that they send elsewhere.
+ */
+public final class TableHeader {
+
+    private static final String HEADER = "__table.name";
+
+    /** Keeps header converters from reading the text as a value of another type. */
+    private static final String PREFIX = "table:";
+
+    private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9_]+");
+
+    private TableHeader() {}
+
+    /** Returns the header for a table; null if its topic says the same. */
+    public static @Nullable Header header(String table, String spelling) {
+        if (table.equals(spelling) && PLAIN.matcher(table).matches()) {
+            return null;
+        }
+        return new ConnectHeaders()
+                .addString(HEADER, PREFIX + spelling + ":" + URLEncoder.encode(table, UTF_8))
+                .lastWithName(HEADER);
+    }
+
+    /** Returns the name of the table that the record's topic stands for; null if the topic is that name. */
+    public static @Nullable String of(ConnectRecord<?> record) {
+        Header header = record.headers().lastWithName(HEADER);
+        if (header == null || header.value() == null) {
+            return null;
+        }
+        String text = header.value() instanceof byte[] bytes
+                ? new String(bytes, UTF_8)
+                : header.value().toString();
+        String start = PREFIX + record.topic() + ":";
+        return text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
+    }
+}

@@ -1,0 +1,203 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides about the partitions with a {@link StaleMark}. One is written from its beginning if no row can double: its records
+ * have keys, or its table is empty. Otherwise its first records must be those that the table has already, by their digest, and
+ * writing continues after them. No row is deleted.
+ */
+final class Restarts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restarts.class);
+
+    /** Compares the first records of a new topic with those of the old one. */
+    private final class Comparison {
+        final StaleMark stale;
+        final RecordDigest expected;
+        RecordDigest read = RecordDigest.EMPTY;
+        Mark position = Mark.at(0);
+
+        Comparison(StaleMark stale, RecordDigest expected) {
+            this.stale = stale;
+            this.expected = expected;
+        }
+
+        void add(SinkRecord record) {
+            if (!isComplete() && record.originalKafkaOffset() >= position.next()) {
+                read = read.plus(RecordDigest.of(record));
+                position = Mark.after(record);
+                if (record.key() != null || (isComplete() && !read.equals(expected))) {
+                    throw refusal(stale);
+                }
+            }
+        }
+
+        boolean isComplete() {
+            return read.count() == expected.count();
+        }
+    }
+
+    private final JdbcSinkConfig config;
+    private final SinkOffsets offsets;
+    private final Progress progress;
+    private final Predicate<SinkRecord> hasEmptyTable;
+    private final Map<TopicPartition, Comparison> comparisons = new HashMap<>();
+    private boolean warnedOfOverwriting;
+    private boolean warnedOfComparing;
+
+    Restarts(JdbcSinkConfig config, SinkOffsets offsets, Progress progress, Predicate<SinkRecord> hasEmptyTable) {
+        this.config = config;
+        this.offsets = offsets;
+        this.progress = progress;
+        this.hasEmptyTable = hasEmptyTable;
+    }
+
+    /**
+     * Takes the delivered records.
+     *
+     * @throws ConnectException when they differ from those that their table has
+     */
+    void compare(List<SinkRecord> records) {
+        for (int i = 0; i < records.size() && !comparisons.isEmpty(); i++) {
+            Comparison comparison = comparisons.get(Progress.partition(records.get(i)));
+            if (comparison != null) {
+                comparison.add(records.get(i));
+            }
+        }
+    }
+
+    /** Refuses the new topics that have ended with fewer records than their tables have. */
+    void onEndOfInput() {
+        if (!comparisons.isEmpty()) {
+            throw refusal(comparisons.values().iterator().next().stale);
+        }
+    }
+
+    void forget(TopicPartition partition) {
+        comparisons.remove(partition);
+    }
+
+    /**
+     * Replaces stale marks, and returns the offsets to read their partitions from.
+     *
+     * @param reload compares the task's marks with the database
+     * @throws ConnectException when rows would double
+     */
+    Map<TopicPartition, Long> endBatch(Runnable reload) {
+        Map<TopicPartition, Long> seeks = new HashMap<>();
+        List<StaleMark> harmless = new ArrayList<>();
+        List<StaleMark> doubling = new ArrayList<>();
+        for (StaleMark stale : progress.staleMarks()) {
+            if (!comparisons.containsKey(stale.partition())) {
+                (canBeginAgain(stale) ? harmless : doubling).add(stale);
+            }
+        }
+        beginAgain(harmless, seeks);
+        if (!doubling.isEmpty()) {
+            // Another task may have found the table empty, removed the marks of the topic, and written to it since.
+            reload.run();
+            doubling.retainAll(progress.staleMarks());
+            doubling.forEach(stale -> beginComparison(stale, seeks));
+        }
+        for (Comparison comparison : List.copyOf(comparisons.values())) {
+            if (comparison.isComplete()) {
+                continueAfter(comparison, seeks);
+            }
+        }
+        return seeks;
+    }
+
+    private boolean canBeginAgain(StaleMark stale) {
+        RecordDigest keyless = stale.mark().keyless();
+        if (keyless == null ? config.rowRules().isIdempotent(stale.evidence()) : keyless.count() == 0) {
+            warnOfOverwriting(stale);
+            return true;
+        }
+        return stale.mayBeOfOtherTopic() && hasEmptyTable.test(stale.evidence());
+    }
+
+    private void warnOfOverwriting(StaleMark stale) {
+        if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
+            warnedOfOverwriting = true;
+            LOG.warn(
+                    "Topic {}, and any other that was deleted and created again, as by --fresh, is written from its"
+                            + " beginning over the rows of the old one; delete the rows that the new topic lacks.",
+                    stale.partition().topic());
+        }
+    }
+
+    private void beginAgain(List<StaleMark> marks, Map<TopicPartition, Long> seeks) {
+        if (marks.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, @Nullable Long> removed = new HashMap<>();
+        Map<String, @Nullable String> topicIds = new HashMap<>();
+        for (StaleMark stale : marks) {
+            removed.put(stale.partition(), null);
+            if (!config.rowRules().isIdempotent(stale.evidence())) {
+                topicIds.put(stale.partition().topic(), progress.topicId(stale.partition()));
+            }
+        }
+        if (!topicIds.isEmpty()) {
+            // The other partitions of these topics would take the new rows for old ones.
+            offsets.read().forEach((partition, stored) -> {
+                if (Objects.requireNonNull(stored.mark()).isOfOtherTopicThan(topicIds.get(partition.topic()))) {
+                    removed.put(partition, null);
+                }
+            });
+        }
+        offsets.alter(removed);
+        for (StaleMark stale : marks) {
+            progress.open(stale.partition(), Stored.NOTHING, progress.topicId(stale.partition()));
+            seeks.put(stale.partition(), 0L);
+        }
+    }
+
+    private void beginComparison(StaleMark stale, Map<TopicPartition, Long> seeks) {
+        RecordDigest keyless = stale.mark().keyless();
+        if (keyless == null || !stale.mayBeOfOtherTopic() || stale.otherTable() != null || stale.hasWaitingRows()) {
+            throw refusal(stale);
+        }
+        if (!warnedOfComparing) {
+            warnedOfComparing = true;
+            LOG.warn(
+                    "Table {}, and any other without a key whose topic was created again, keeps its rows and gets only the"
+                            + " records beyond them, if those before are the same; empty it to have all written again.",
+                    table(stale));
+        }
+        comparisons.put(stale.partition(), new Comparison(stale, keyless));
+        seeks.put(stale.partition(), 0L);
+    }
+
+    private void continueAfter(Comparison comparison, Map<TopicPartition, Long> seeks) {
+        TopicPartition partition = comparison.stale.partition();
+        String topicId = progress.topicId(partition);
+        Mark mark = comparison.position.with(topicId, comparison.read);
+        offsets.replace(partition, comparison.stale.mark(), mark);
+        comparisons.remove(partition);
+        progress.open(partition, new Stored(mark, Set.of(), null), topicId);
+        seeks.put(partition, mark.readFrom());
+    }
+
+    private ConnectException refusal(StaleMark stale) {
+        return new ConnectException(stale.explain(config.connector(), table(stale)));
+    }
+
+    private String table(StaleMark stale) {
+        return config.rowRules().tables().of(stale.evidence()).toString();
+    }
+}

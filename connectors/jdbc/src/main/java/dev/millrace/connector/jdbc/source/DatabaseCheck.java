@@ -1,0 +1,110 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.row.ResultColumn;
+import dev.millrace.connector.values.NearestName;
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.SettingException;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.JdbiException;
+
+/** Validates settings, and compares those of the mode {@code auto} with the database. Other modes need no connection. */
+public final class DatabaseCheck {
+
+    private final SourceConfig config;
+    private final Relations relations;
+
+    private DatabaseCheck(SourceConfig config, Relations relations) {
+        this.config = config;
+        this.relations = relations;
+    }
+
+    /**
+     * Checks the settings.
+     *
+     * @throws SettingException for the first mistake
+     */
+    public static void run(Map<String, String> settings) {
+        Map<String, String> impatient = new HashMap<>(settings);
+        impatient.put(ConnectionConfig.ATTEMPTS, "1");
+        SourceConfig config = new SourceConfig(impatient);
+        if (config.mode != SourceConfig.Mode.AUTO || config.query != null) {
+            return;
+        }
+        try (Database database = Database.connect(config.connection)) {
+            try {
+                new DatabaseCheck(config, config.relationsOf(database)).checkTables();
+            } catch (JdbiException e) {
+                throw database.failed("the database can't be read: ", e);
+            }
+        } catch (ConnectException e) {
+            throw new SettingException(
+                    ConnectionConfig.URL, String.valueOf(e.getMessage()).replace(ConnectionConfig.URL + ": ", ""));
+        }
+    }
+
+    private void checkTables() {
+        Map<QualifiedName, String> all = config.listTables(relations);
+        config.tables.requireMatches(all);
+        List<QualifiedName> selected = config.tables.select(all);
+        if (selected.isEmpty() && config.readsOnce()) {
+            throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
+        }
+        config.topics.of(selected);
+        if (!selected.isEmpty() && (config.isIncremental() || !keyFields().isEmpty())) {
+            checkColumns(selected);
+        }
+    }
+
+    private void checkColumns(List<QualifiedName> tables) {
+        Set<String> columns = new TreeSet<>();
+        Set<Following> following = EnumSet.noneOf(Following.class);
+        boolean hasKeyFields = false;
+        for (QualifiedName table : tables) {
+            var planner =
+                    new ScanPlanner(config, relations.session().dialect(), table, relations.ofTable(table.name()));
+            planner.plan(Instant.EPOCH);
+            planner.relation().columns().stream().map(ResultColumn::name).forEach(columns::add);
+            following.add(planner.following());
+            hasKeyFields |= planner.hasKeyFields();
+        }
+        if (!config.cursor().isEmpty() && !following.contains(Following.BY_CURSOR)) {
+            throw noColumn(SourceSettings.CURSOR, config.cursor(), columns);
+        }
+        if (!keyFields().isEmpty() && !hasKeyFields) {
+            throw keyFields().stream()
+                    .filter(field -> columns.stream().noneMatch(field::equalsIgnoreCase))
+                    .findFirst()
+                    .map(field -> noColumn(SourceSettings.PK_FIELDS, field, columns))
+                    .orElse(new SettingException(
+                            SourceSettings.PK_FIELDS, "no table has all these columns; name those of one table"));
+        }
+        if (config.isIncremental() && following.equals(Set.of(Following.NOT_AT_ALL))) {
+            throw new SettingException(
+                    SourceSettings.CURSOR,
+                    "is missing, and no table has a number as its primary key to find new rows by; name the column with the"
+                            + " time of a row's last change");
+        }
+    }
+
+    private List<String> keyFields() {
+        return config.getList(SourceSettings.PK_FIELDS);
+    }
+
+    private static SettingException noColumn(String setting, String name, Set<String> columns) {
+        return new SettingException(
+                setting,
+                Printable.line("no table has a column '" + name + "': did you mean "
+                        + NearestName.of(name, columns).orElse("another") + "?"));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.connector.jdbc.database.TableHeader;
+import java.util.List;
+import java.util.Locale;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The source with mode=auto, on every database. */
+abstract class AutoModeSuite extends SourceFixture {
+
+    private final String quote;
+
+    AutoModeSuite(TestDatabase kind) {
+        super(kind);
+        this.quote = kind == TestDatabase.MARIADB ? "`" : "\"";
+    }
+
+    @BeforeEach
+    void a_shop() {
+        sql(
+                "create table orders (id int primary key, changed MOMENT null)",
+                "create table events (id int primary key)",
+                "create table notes (note varchar(9))",
+                "create view big_orders as select * from orders",
+                "create table millrace_sink_offsets (topic varchar(9))",
+                "insert into orders values (1, '2024-03-01 10:00:00'), (2, null)",
+                "insert into events values (1)",
+                "insert into notes values ('same'), ('same')",
+                "insert into millrace_sink_offsets values ('orders')");
+        source.set("mode=auto", "pk.mode=auto", "poll.interval.ms=-1");
+    }
+
+    private List<String> run(String... settings) {
+        return described(source.set(settings).start().readAll());
+    }
+
+    private static List<String> described(List<SourceRecord> records) {
+        return records.stream()
+                .map(record -> record.topic().toLowerCase(Locale.ROOT) + " " + record.key())
+                .sorted()
+                .toList();
+    }
+
+    private String errors(String... settings) {
+        return new JdbcSourceConnector()
+                .validate(source.set(settings).settings).configValues().stream()
+                        .flatMap(value -> value.errorMessages().stream())
+                        .toList()
+                        .toString()
+                        .toLowerCase(Locale.ROOT);
+    }
+
+    @Test
+    void copies_each_table_once_with_the_key_that_it_has() {
+        assertThat(errors()).isEqualTo("[]");
+        assertThat(run()).containsExactly("events 1", "notes null", "notes null", "orders 1", "orders 2");
+        assertThat(run()).isEmpty();
+    }
+
+    @Test
+    void follows_each_table_as_far_as_its_columns_allow_and_says_so() {
+        source.set("cursor.column.name=changed", "poll.interval.ms=10").start().read(5);
+
+        sql(
+                "insert into notes values ('late')",
+                "update orders set changed = '2024-03-02 10:00:00' where id = 1",
+                "insert into events values (2)");
+
+        assertThat(described(source.read(2))).containsExactly("events 2", "orders 1");
+        assertThat(warnings.lines())
+                .anyMatch(line -> line.matches("(?i)Without the column changed, only rows with a higher primary key are"
+                        + " read from \\S*events], and no later rows are read from \\S*notes];.*"));
+    }
+
+    @Test
+    void a_number_is_a_cursor_too_and_rows_without_one_arrive() {
+        sql("create table stock (id int primary key, version int)", "insert into stock values (1, 1), (2, null)");
+        assertThat(run("table.patterns=stock", "cursor.column.name=version")).containsExactly("stock 1", "stock 2");
+
+        sql("update stock set version = 2 where id = 1");
+        assertThat(run()).containsExactly("stock 1");
+    }
+
+    @Test
+    void refuses_to_read_rows_without_a_key_again_by_another_cursor() {
+        run("table.patterns=notes");
+
+        assertThatThrownBy(() -> run("cursor.column.name=note")).hasMessageContaining("so they would double");
+    }
+
+    @Test
+    void a_name_finds_a_view_and_a_pattern_only_tables() {
+        assertThat(run("table.patterns=*orders")).containsExactly("orders 1", "orders 2");
+        assertThat(run("table.patterns=big_orders")).containsExactly("big_orders null", "big_orders null");
+    }
+
+    @Test
+    void named_columns_are_the_key_of_the_tables_that_have_them() {
+        assertThat(run("pk.fields=note", "table.patterns=notes,events"))
+                .containsExactly("events 1", "notes same", "notes same");
+    }
+
+    @Test
+    void validation_names_the_nearest_table_and_column() {
+        assertThat(errors("table.patterns=ordrs")).contains("no table matches 'ordrs': did you mean orders?");
+        assertThat(errors("table.patterns=notes", "poll.interval.ms=10")).contains("cursor.column.name: is missing");
+        assertThat(errors("table.patterns=", "pk.fields=nute")).contains("column 'nute': did you mean note?");
+        assertThat(errors("cursor.column.name=chnged")).contains("column 'chnged': did you mean changed?");
+    }
+
+    @Test
+    void names_that_topics_can_not_tell_apart_travel_in_a_header() {
+        for (String name : List.of("größe 1", "grüße 1")) {
+            String table = quote + name + quote;
+            sql("create table " + table + " (id int)", "insert into " + table + " values (1)");
+        }
+
+        List<SourceRecord> records = source.set("table.patterns=gr*", "table.name.header=true")
+                .start()
+                .readAll();
+
+        assertThat(records).extracting(SourceRecord::topic).doesNotHaveDuplicates();
+        assertThat(records).extracting(TableHeader::of).containsExactlyInAnyOrder("größe 1", "grüße 1");
+    }
+}

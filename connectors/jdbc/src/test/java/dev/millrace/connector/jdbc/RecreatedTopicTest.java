@@ -1,0 +1,149 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The topics begin again over the same target, as in a run with --fresh. Their records have the same timestamps as before. */
+class RecreatedTopicTest {
+
+    private final TestSink sink = TestSink.onH2("");
+    private final Feed feed = new Feed(Worker.strict());
+    private final Map<String, String> settings =
+            sink.settings("pk.mode", "auto", "insert.mode", "upsert", "auto.evolve", "true");
+
+    @BeforeEach
+    void topics_with_ids() {
+        feed.worker.topicId = "first";
+    }
+
+    @AfterEach
+    void stop() {
+        feed.close();
+        sink.close();
+    }
+
+    private void run() {
+        feed.start(1, settings).drain().flush();
+    }
+
+    private void addNotes(String topic, String notes) {
+        notes.chars().forEach(note -> feed.addWithKey(topic, null, "note", Character.toString(note)));
+    }
+
+    private void runNotes(String notes) {
+        feed.recreateTopics();
+        addNotes("notes", notes);
+        run();
+    }
+
+    private String notes() {
+        return String.join("", sink.texts("SELECT note FROM notes ORDER BY note"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 9})
+    void rows_with_a_key_are_written_again_whatever_the_length_of_the_new_topic(int count) {
+        IntStream.range(0, 4).forEach(id -> feed.add("orders", "id", id, "state", "old"));
+        run();
+
+        feed.recreateTopics();
+        IntStream.range(0, count).forEach(id -> feed.add("orders", "id", id, "state", "new"));
+        run();
+
+        assertThat(sink.rows("SELECT COUNT(*) FROM orders WHERE state = 'new'")).containsExactly((long) count);
+    }
+
+    @Test
+    void the_same_rows_without_a_key_stay_as_they_are_in_any_order() {
+        runNotes("aabc");
+        runNotes("cbaa");
+        runNotes("aabc");
+
+        assertThat(notes()).isEqualTo("aabc");
+    }
+
+    @Test
+    void further_rows_without_a_key_are_added_once() {
+        runNotes("ab");
+        runNotes("abbc");
+        run();
+        runNotes("abbcd");
+
+        assertThat(notes()).isEqualTo("abbcd");
+    }
+
+    @Test
+    void rows_that_were_gathered_under_load_are_recognised_also_through_a_restart() {
+        String many = "abcde".repeat(400);
+        addNotes("notes", many);
+        feed.start(1, settings);
+        IntStream.range(0, 4).forEach(batch -> feed.poll("notes", 500));
+
+        feed.recreateTopics();
+        addNotes("notes", many + "z");
+        feed.start(1, settings).poll("notes", 700).poll("notes", 700);
+        run();
+
+        assertThat(sink.rows("SELECT COUNT(*) FROM notes")).containsExactly(2_001L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ab", "abx", "xabc"})
+    void other_rows_without_a_key_are_refused_until_the_table_is_empty(String changed) {
+        runNotes("abc");
+
+        assertThatThrownBy(() -> runNotes(changed))
+                .isInstanceOf(ConnectException.class)
+                .hasMessageContaining("rows without a key would double; to write its records, empty table notes");
+        assertThat(notes()).isEqualTo("abc");
+
+        sink.database.execute("DELETE FROM notes");
+        run();
+        assertThat(notes()).hasSameSizeAs(changed);
+    }
+
+    @Test
+    void an_emptied_table_gets_all_partitions_of_all_tasks() {
+        addNotes("notes:0", "ab");
+        addNotes("notes:1", "cd");
+        run();
+        sink.database.execute("DROP TABLE notes");
+
+        feed.recreateTopics();
+        addNotes("notes:0", "a");
+        addNotes("notes:1", "bcd");
+        feed.start(2, settings).poll("notes:0", 9).poll("notes:0", 9).drain().flush();
+
+        assertThat(notes()).isEqualTo("abcd");
+    }
+
+    @Test
+    void offsets_without_ids_continue_and_then_get_them() {
+        feed.add("orders", "id", 0, "state", "old").add("orders", "id", 1, "state", "old");
+        addNotes("notes", "ab");
+        run();
+        for (String column : List.of("TARGET_TABLE", "TOPIC_ID", "KEYLESS_DIGEST")) {
+            sink.database.execute("ALTER TABLE millrace_sink_offsets DROP COLUMN " + column);
+        }
+
+        feed.add("orders", "id", 2, "state", "old");
+        addNotes("notes", "c");
+        run();
+        assertThat(notes()).isEqualTo("abc");
+
+        feed.recreateTopics();
+        IntStream.range(0, 3).forEach(id -> feed.add("orders", "id", id, "state", "new"));
+        run();
+        assertThat(sink.texts("SELECT state FROM orders")).containsExactly("new", "new", "new");
+    }
+}

@@ -1,0 +1,8 @@
+package dev.millrace.connector.jdbc;
+
+class SqliteAutoModeTest extends AutoModeSuite {
+
+    SqliteAutoModeTest() {
+        super(TestDatabase.SQLITE);
+    }
+}
