@@ -66,7 +66,13 @@ public final class CsvSourceConnector extends SourceConnector {
         List<ConfigValue> values = new ArrayList<>(Settings.definition(settings).validate(settings));
         if (values.stream().allMatch(value -> value.errorMessages().isEmpty())) {
             try {
-                check(settings);
+                CsvSourceConfig config = check(settings);
+                if (config.follow() && config.requiresColumns()) {
+                    // Older files may have been read with other settings.
+                    input(config).listPresent().stream()
+                            .reduce((older, last) -> last)
+                            .ifPresent(file -> open(file, config));
+                }
             } catch (SettingException e) {
                 noteError(values, e.setting(), e.getMessage());
             } catch (ConfigException | ConnectException e) {
@@ -139,19 +145,21 @@ public final class CsvSourceConnector extends SourceConnector {
             input(config).listPresent();
             return config;
         }
-        for (Path file : input(config).list()) {
-            try (CsvFile opened = CsvFile.open(file, config, null, Map.of())) {
-                opened.endIsFinal();
-            } catch (IOException e) {
-                throw new SettingException(Settings.INPUT_PATH, "can't read " + file + ": " + e);
-            } catch (KafkaException e) {
-                if (config.cleanup().failed() == null) {
-                    throw e;
-                }
-                LOG.warn("will be set aside: file={} error={}", file, e.getMessage());
-            }
-        }
+        input(config).list().forEach(file -> open(file, config));
         return config;
+    }
+
+    private static void open(Path file, CsvSourceConfig config) {
+        try (CsvFile opened = CsvFile.open(file, config, null, Map.of())) {
+            opened.endIsFinal();
+        } catch (IOException e) {
+            throw new SettingException(Settings.INPUT_PATH, "can't read " + file + ": " + e);
+        } catch (KafkaException e) {
+            if (config.cleanup().failed() == null) {
+                throw e;
+            }
+            LOG.warn("will be set aside: file={} error={}", file, e.getMessage());
+        }
     }
 
     private static InputFiles input(CsvSourceConfig config) {

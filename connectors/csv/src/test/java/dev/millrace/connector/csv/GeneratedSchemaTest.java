@@ -66,6 +66,46 @@ class GeneratedSchemaTest {
         }
 
         @Test
+        void keeps_all_digits_of_times_on_request() throws IOException {
+            write(
+                    "a.csv",
+                    "ms,us,ns\n2024-03-01 10:00:00.123000,2024-03-01 10:00:00.000004,2024-03-01T10:00:00.000000005Z\n");
+            assertThat(values(read("schema.generation.fine.timestamps", "true")))
+                    .containsExactly(List.of(new Date(1709287200123L), 1709287200000004L, 1709287200000000005L));
+        }
+
+        @Test
+        void leaves_out_lines_of_separators_on_request() throws IOException {
+            write("a.csv", "id,note\n1,\n,\n2,\"\"\n");
+            assertThat(values(read("csv.null.field.indicator", "EMPTY_SEPARATORS", "csv.skip.null.rows", "true")))
+                    .containsExactly(asList(1L, null), List.of(2L, ""));
+        }
+
+        @Test
+        void that_is_followed_is_refused_without_a_required_column_or_its_key() throws IOException {
+            Path file = write("a.csv", "id,Note\n1,x\n");
+            for (String setting : List.of("required.columns", "schema.generation.key.fields")) {
+                Map<String, String> all = settings(
+                        "input.path",
+                        file.toString(),
+                        "follow",
+                        "true",
+                        "schema.generation.enabled",
+                        "true",
+                        setting,
+                        "id,nr");
+                assertThat(new CsvSourceConnector().validate(all).configValues())
+                        .filteredOn(value -> !value.errorMessages().isEmpty())
+                        .singleElement()
+                        .satisfies(value -> {
+                            assertThat(value.name()).isEqualTo(setting);
+                            assertThat(value.errorMessages().get(0))
+                                    .endsWith("no field 'nr'; the fields are: id, Note");
+                        });
+            }
+        }
+
+        @Test
         void has_the_names_and_the_key_of_the_settings() throws IOException {
             write("a.csv", "id,n\n1,2\n");
             SourceRecord record = read(

@@ -32,6 +32,9 @@ final class Assignment {
 
     private final FieldAccess fields = new FieldAccess();
 
+    /** The schema of the last result, for a null whose own type is not known. */
+    private @Nullable Schema last;
+
     Assignment(RecordPath target, @Nullable Schema declared, String expression) {
         if (declared != null && FIXED_TYPES.containsKey(target.root())) {
             throw new IllegalArgumentException(target + " has a fixed type: remove the declared one");
@@ -43,18 +46,20 @@ final class Assignment {
         this.copied = type == null ? RecordPath.find(expression).orElse(null) : null;
     }
 
-    <R extends ConnectRecord<R>> R apply(R record) {
+    <R extends ConnectRecord<R>> R apply(R record, boolean propagatesNulls) {
         if (record.value() == null && target.root().equals("value")) {
             return record;
         }
         try {
-            return result(record).map(data -> set(record, data)).orElse(record);
+            return result(record, propagatesNulls)
+                    .map(data -> set(record, data))
+                    .orElse(record);
         } catch (DataException e) {
             throw new DataException(target + ": " + e.getMessage(), e);
         }
     }
 
-    private Optional<SchemaAndValue> result(ConnectRecord<?> record) {
+    private Optional<SchemaAndValue> result(ConnectRecord<?> record, boolean propagatesNulls) {
         boolean withSchema = needsSchema(record);
         if (copied != null && copied.whole(record).value() != null) {
             SchemaAndValue field = copied.read(record);
@@ -62,14 +67,31 @@ final class Assignment {
                 return Optional.of(field);
             }
         }
-        return expression.evaluate(record).map(result -> {
-            if (result instanceof NullValue && (target.names().isEmpty() || !target.isInKeyOrValue())) {
-                return SchemaAndValue.NULL;
+        return expression.evaluate(record, propagatesNulls).flatMap(result -> {
+            boolean isNull = result instanceof NullValue || result instanceof NullOperands.Unknown;
+            if (isNull && (target.names().isEmpty() || !target.isInKeyOrValue())) {
+                return Optional.of(SchemaAndValue.NULL);
             }
-            SchemaAndValue before = target.read(record);
-            Schema schema = type == null && withSchema ? schema(result, before == null ? null : before.schema()) : type;
-            return new SchemaAndValue(schema, values.of(result, schema));
+            SchemaAndValue field = target.read(record);
+            Schema before = field == null ? null : field.schema();
+            if (isNull && propagatesNulls) {
+                return type == null && withSchema
+                        ? typedNull(result, before)
+                        : Optional.of(new SchemaAndValue(type, null));
+            }
+            last = type == null && withSchema ? schema(result, before) : type;
+            return Optional.of(new SchemaAndValue(last, values.of(result, last)));
         });
+    }
+
+    /** Returns nothing while no result has shown the type of a new field: the record then lacks the field. */
+    private Optional<SchemaAndValue> typedNull(Object result, @Nullable Schema before) {
+        Object sample = result instanceof NullOperands.Unknown unknown ? unknown.sample() : null;
+        Schema schema = last == null ? before : last;
+        if (last == null && sample != null && !(sample instanceof NullValue)) {
+            schema = schema(sample, before);
+        }
+        return Optional.ofNullable(schema).map(known -> new SchemaAndValue(FieldAccess.optional(known), null));
     }
 
     /** A time of Debezium that is computed from itself keeps its type, and with that its precision. */

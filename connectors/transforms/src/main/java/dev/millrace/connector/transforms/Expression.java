@@ -21,10 +21,12 @@ import dev.cel.validator.validators.DurationLiteralValidator;
 import dev.cel.validator.validators.RegexLiteralValidator;
 import dev.cel.validator.validators.TimestampLiteralValidator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 
 /** A compiled CEL expression over a record. It sees plain data only, never an object with methods. Thread-safe. */
 final class Expression {
@@ -121,18 +123,19 @@ final class Expression {
     /**
      * Returns the result; nothing if the expression needs a value and the record is a tombstone.
      *
+     * @param propagatesNulls whether a failure because of a null field gives {@link NullOperands.Unknown}
      * @throws DataException when the expression fails otherwise
      */
-    Optional<Object> evaluate(ConnectRecord<?> record) {
+    Optional<Object> evaluate(ConnectRecord<?> record, boolean propagatesNulls) {
         try {
-            Object result = program.eval(new RecordVariables(record));
-            return Optional.of(
-                    result instanceof Optional<?> optional
-                            ? optional.<Object>map(found -> found).orElse(NullValue.NULL_VALUE)
-                            : result);
+            return Optional.of(run(record));
         } catch (CelEvaluationException e) {
             if (readsValue && record.value() == null) {
                 return Optional.empty();
+            }
+            NullOperands.Unknown unknown = propagatesNulls ? withoutNulls(record, e) : null;
+            if (unknown != null) {
+                return Optional.of(unknown);
             }
             throw new DataException(
                     "'" + text + "': "
@@ -142,13 +145,33 @@ final class Expression {
         }
     }
 
+    private Object run(ConnectRecord<?> record) throws CelEvaluationException {
+        Object result = program.eval(new RecordVariables(record));
+        return result instanceof Optional<?> optional
+                ? optional.<Object>map(found -> found).orElse(NullValue.NULL_VALUE)
+                : result;
+    }
+
+    /** Returns null if the failure has another cause than a null field. */
+    private NullOperands.@Nullable Unknown withoutNulls(ConnectRecord<?> record, CelEvaluationException failure) {
+        try {
+            return new NullOperands.Unknown(run(NullOperands.replace(record)));
+        } catch (CelEvaluationException e) {
+            return Objects.equals(e.getMessage(), failure.getMessage()) ? null : new NullOperands.Unknown(null);
+        }
+    }
+
     boolean usesAsTime(RecordPath field) {
         return timePaths.contains(field.toString());
     }
 
-    boolean test(ConnectRecord<?> record, boolean forTombstone) {
-        if (evaluate(record).orElse(forTombstone) instanceof Boolean holds) {
+    boolean test(ConnectRecord<?> record, boolean forTombstone, boolean propagatesNulls) {
+        Object result = evaluate(record, propagatesNulls).orElse(forTombstone);
+        if (result instanceof Boolean holds) {
             return holds;
+        }
+        if (propagatesNulls && (result instanceof NullOperands.Unknown || result instanceof NullValue)) {
+            return false;
         }
         throw new DataException("'" + text + "' is neither true nor false for this record");
     }

@@ -20,7 +20,7 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public ConfigDef config() {
-        return new ConfigDef()
+        return Settings.withPropagateNulls(new ConfigDef()
                 .define(
                         SET,
                         ConfigDef.Type.STRING,
@@ -34,14 +34,16 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
                         "",
                         Settings.parsedBy(RecordPath::ofField),
                         ConfigDef.Importance.MEDIUM,
-                        "The paths of the fields and headers to remove.");
+                        "The paths of the fields and headers to remove."));
     }
 
     @Override
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         steps.clear();
-        Assignments.parse(config.getString(SET)).forEach(assignment -> steps.add(assignment::apply));
+        boolean propagatesNulls = config.getBoolean(Settings.PROPAGATE_NULLS);
+        Assignments.parse(config.getString(SET))
+                .forEach(assignment -> steps.add(record -> assignment.apply(record, propagatesNulls)));
         config.getList(REMOVE).forEach(path -> steps.add(removal(RecordPath.ofField(path))));
     }
 

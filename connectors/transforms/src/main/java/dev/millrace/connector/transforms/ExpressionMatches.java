@@ -15,22 +15,25 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     private static final String CONDITION = "condition";
 
     private @Nullable Expression condition;
+    private boolean propagatesNulls;
 
     @Override
     public ConfigDef config() {
-        return new ConfigDef()
+        return Settings.withPropagateNulls(new ConfigDef()
                 .define(
                         CONDITION,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
                         Settings.parsedBy(Expression::condition),
                         ConfigDef.Importance.HIGH,
-                        "A CEL expression that is true for the wanted records.");
+                        "A CEL expression that is true for the wanted records."));
     }
 
     @Override
     public void configure(Map<String, ?> settings) {
-        condition = Expression.condition(new AbstractConfig(config(), settings, false).getString(CONDITION));
+        AbstractConfig config = new AbstractConfig(config(), settings, false);
+        condition = Expression.condition(config.getString(CONDITION));
+        propagatesNulls = config.getBoolean(Settings.PROPAGATE_NULLS);
     }
 
     @Override
@@ -39,7 +42,7 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     }
 
     boolean test(R record, boolean forTombstone) {
-        return Objects.requireNonNull(condition, "not configured").test(record, forTombstone);
+        return Objects.requireNonNull(condition, "not configured").test(record, forTombstone, propagatesNulls);
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 
-/** Makes up the smallest value of a schema, to learn the schema that a transformation turns it into. */
+/** Makes up a small value of a schema, to learn the schema that a transformation turns it into. None is zero, which divides nothing. */
 final class SampleValues {
 
     private SampleValues() {}
@@ -25,19 +25,19 @@ final class SampleValues {
             }
             case "array" -> List.of();
             case "map" -> Map.of();
-            case "string" -> "0";
+            case "string" -> "1";
             case "boolean" -> false;
             case "bytes" -> new byte[0];
             case "timestamp" -> Timestamp.toLogical(Timestamp.SCHEMA, 0);
-            default -> zero(schema);
+            default -> one(schema);
         };
     }
 
-    private static Object zero(Schema schema) {
+    private static Object one(Schema schema) {
         try {
-            return Objects.requireNonNull(ConnectValues.toConnect(schema, 0L));
+            return Objects.requireNonNull(ConnectValues.toConnect(schema, 1L));
         } catch (ValueException e) {
-            throw new IllegalStateException("each type of number has a zero", e);
+            throw new IllegalStateException("each type of number has a one", e);
         }
     }
 }

@@ -12,7 +12,18 @@ final class Settings {
     static final String VERSION =
             Objects.requireNonNullElse(Settings.class.getPackage().getImplementationVersion(), "dev");
 
+    static final String PROPAGATE_NULLS = "propagate.nulls";
+
     private Settings() {}
+
+    static ConfigDef withPropagateNulls(ConfigDef definition) {
+        return definition.define(
+                PROPAGATE_NULLS,
+                ConfigDef.Type.BOOLEAN,
+                false,
+                ConfigDef.Importance.LOW,
+                "Whether computing with a null field gives null, as in SQL, instead of failing the record. A condition is then false.");
+    }
 
     /** Returns a validator that reports the {@link IllegalArgumentException} of a parser. */
     static ConfigDef.Validator parsedBy(Consumer<String> parser) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class Expressions {
 
     private static final String PACKAGE = "dev.millrace.connector.transforms.";
+    private static final String PROPAGATE_NULLS = "propagate.nulls";
     private static final String STRING = "'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"";
 
     /** A string, or a field of the value as value.a, value.`a b` or value['a b']. A call such as value.size() is none. */
@@ -36,6 +37,7 @@ final class Expressions {
             Place place = endpoint.at("where");
             String transform = draft.transform("where", PACKAGE + "ExpressionFilter", place);
             draft.set(transform + "condition", endpoint.where(), place);
+            draft.set(transform + PROPAGATE_NULLS, "true", place);
         }
         int number = 0;
         for (Map.Entry<String, String> field : endpoint.select().entrySet()) {
@@ -45,6 +47,7 @@ final class Expressions {
                     transform + "set",
                     path(field.getKey(), place) + " = " + field.getValue().strip(),
                     place);
+            draft.set(transform + PROPAGATE_NULLS, "true", place);
         }
     }
 

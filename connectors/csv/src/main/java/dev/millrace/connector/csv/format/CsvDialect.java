@@ -48,7 +48,9 @@ public record CsvDialect(
         /** The carriage return at the end of a row belongs to its last column. */
         KEEP_CARRIAGE_RETURN,
         /** The apostrophe that guards a formula is dropped. */
-        RESTORE_FORMULAS
+        RESTORE_FORMULAS,
+        /** A line of separators is no row, also if empty columns are null. */
+        SKIP_NULL_ROWS
     }
 
     /** Comma, double quotes, UTF-8. */

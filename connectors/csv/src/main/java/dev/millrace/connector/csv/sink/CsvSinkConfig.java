@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -65,7 +66,9 @@ public final class CsvSinkConfig {
      * @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy
      */
     public static void check(Map<String, String> properties) {
-        Path existing = new CsvSinkConfig(properties).output();
+        CsvSinkConfig config = new CsvSinkConfig(properties);
+        config.requireOwnFile();
+        Path existing = config.output();
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
@@ -75,6 +78,16 @@ public final class CsvSinkConfig {
         if (!Files.isWritable(existing)) {
             throw new SettingException(
                     Settings.OUTPUT_PATH, "user " + System.getProperty("user.name") + " may not write to " + existing);
+        }
+    }
+
+    /** Refuses the one file of a template if it exists, and this connector has never written to the folder. */
+    private void requireOwnFile() {
+        Optional<Path> file = fileName.fixedName().map(output::resolve).filter(Files::exists);
+        if (file.isPresent() && !Files.exists(ManifestFile.folder(output, connector))) {
+            throw new SettingException(
+                    Settings.FILE_NAME,
+                    file.get() + " exists and is not replaced: move it away, or choose another name");
         }
     }
 
@@ -210,7 +223,8 @@ public final class CsvSinkConfig {
         return new RollLimits(
                 settings.getLong(Settings.MAX_RECORDS),
                 settings.getLong(Settings.MAX_BYTES),
-                settings.getLong(Settings.ROTATE_MS));
+                settings.getLong(Settings.ROTATE_MS),
+                settings.getLong(Settings.IDLE_MS));
     }
 
     RecordColumns recordColumns() {

@@ -5,6 +5,7 @@ import dev.millrace.connector.csv.sink.row.RecordException;
 import dev.millrace.connector.csv.sink.row.RowPrinter;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
@@ -47,8 +48,13 @@ final class FileCreator {
     OutputFile create(SinkRecord first, Columns columns, Manifest last, long nowMs)
             throws IOException, RecordException {
         byte[] header = config.hasHeader() ? printer.header(columns) : new byte[0];
-        String name = config.fileName().name(first);
-        Path target = Path.of(config.compresses() && !name.endsWith(".gz") ? name + ".gz" : name);
+        // The first file of all must have the plain name, so that a stranger's file is not taken for it.
+        Path target = config.fileName()
+                .plainName(first)
+                .map(this::target)
+                .filter(plain ->
+                        last.next() == 0 || !Files.exists(config.output().resolve(plain)))
+                .orElse(target(config.fileName().name(first)));
         Path absolute = config.output().resolve(target).normalize();
         if (!absolute.startsWith(config.output())) {
             throw new ConnectException(absolute + " is not in " + config.output() + "; see file.name.template");
@@ -67,6 +73,10 @@ final class FileCreator {
         }
         file.writeHeader(header);
         return file;
+    }
+
+    private Path target(String name) {
+        return Path.of(config.compresses() && !name.endsWith(".gz") ? name + ".gz" : name);
     }
 
     /** Deletes the temporary files of the partition. Call it when all of them are given up. */

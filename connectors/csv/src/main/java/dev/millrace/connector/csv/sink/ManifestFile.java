@@ -50,9 +50,13 @@ final class ManifestFile {
         this.output = output;
         this.partition = partition;
         String name = PathSegment.of(partition.topic()) + "-" + partition.partition();
-        this.file = output.resolve(FOLDER).resolve(PathSegment.of(connector)).resolve(name + ".properties");
+        this.file = folder(output, connector).resolve(name + ".properties");
         byte[] identity = (connector + "\n" + partition).getBytes(StandardCharsets.UTF_8);
         this.temporaryPrefix = "." + UUID.nameUUIDFromBytes(identity) + "-";
+    }
+
+    static Path folder(Path output, String connector) {
+        return output.resolve(FOLDER).resolve(PathSegment.of(connector));
     }
 
     /** Returns the names of a new file. */

@@ -60,6 +60,11 @@ final class PartitionFiles {
     /** The size of all rows so far. */
     private long rowBytes;
 
+    /** The last time at which {@link #finishDue} found new records, and the offset after them. */
+    private long activeMs;
+
+    private long activeNext;
+
     private Manifest manifest = Manifest.EMPTY;
     private boolean isClaimed;
     private boolean isFirst = true;
@@ -220,7 +225,12 @@ final class PartitionFiles {
         if (open.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long remainingMs = limits.remainingMs(open.values().iterator().next(), clockMs.getAsLong());
+        long nowMs = clockMs.getAsLong();
+        if (next != activeNext) {
+            activeNext = next;
+            activeMs = nowMs;
+        }
+        long remainingMs = limits.remainingMs(open.values().iterator().next(), activeMs, nowMs);
         if (!isFinishing && remainingMs > 0) {
             return remainingMs;
         }

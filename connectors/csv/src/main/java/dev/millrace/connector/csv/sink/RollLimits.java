@@ -6,15 +6,17 @@ package dev.millrace.connector.csv.sink;
  * @param records the number of records; 0 for any
  * @param bytes the size; 0 for any
  * @param ageMs the time since the file's first record
+ * @param idleMs the time since the partition's last record; 0 for any
  */
-record RollLimits(long records, long bytes, long ageMs) {
+record RollLimits(long records, long bytes, long ageMs, long idleMs) {
 
     boolean isFull(OutputFile file) {
         return (records > 0 && file.records() >= records) || (bytes > 0 && file.size() >= bytes);
     }
 
     /** Returns the time until a file is finished, 0 or less when it is due. */
-    long remainingMs(OutputFile file, long nowMs) {
-        return file.createdMs() + ageMs - nowMs;
+    long remainingMs(OutputFile file, long activeMs, long nowMs) {
+        long untilOldMs = file.createdMs() + ageMs - nowMs;
+        return idleMs == 0 ? untilOldMs : Math.min(untilOldMs, activeMs + idleMs - nowMs);
     }
 }

@@ -17,6 +17,7 @@ final class Settings {
     static final String MAX_RECORDS = "file.max.records";
     static final String MAX_BYTES = "file.max.bytes";
     static final String ROTATE_MS = "rotate.interval.ms";
+    static final String IDLE_MS = "rotate.idle.ms";
     static final String TIMEZONE = "timezone";
     static final String PARTS = "format.output.fields";
     static final String FIELDS = "fields";
@@ -47,8 +48,7 @@ final class Settings {
                     new ConfigDef.NonEmptyString(),
                     Importance.HIGH,
                     "The names of files, with folders if you like. Variables: {{topic}}, {{partition}}, {{start_offset}} (of the"
-                            + " file's first record), {{timestamp:unit=yyyy-MM-dd}} (the record's time) and"
-                            + " {{field:name=NAME}}.")
+                            + " file's first record), {{timestamp:unit=yyyy-MM-dd}} (the record's time), {{field:name=NAME}}, and {{suffix}} (partition and offset, unless the name is free without them).")
             .define(
                     COMPRESSION,
                     ConfigDef.Type.STRING,
@@ -77,6 +77,13 @@ final class Settings {
                     ConfigDef.Range.atLeast(1),
                     Importance.HIGH,
                     "The time after which a file is finished, in milliseconds since its first record arrived.")
+            .define(
+                    IDLE_MS,
+                    ConfigDef.Type.LONG,
+                    0L,
+                    ConfigDef.Range.atLeast(0),
+                    Importance.LOW,
+                    "The time without a record after which a file is finished, in milliseconds; 0 for no limit.")
             .define(
                     TIMEZONE,
                     ConfigDef.Type.STRING,

@@ -65,7 +65,8 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
                     ? TypeSearch.pointSettings(values.get(i))
                     : List.of();
             if (settings.isEmpty()) {
-                types.put(name, TypeSearch.find(name, values.get(i), symbols));
+                FoundType type = TypeSearch.find(name, values.get(i), symbols);
+                types.put(name, config.findsFineTimestamps() ? TypeSearch.withAllDigits(type, values.get(i)) : type);
                 settings = TypeSearch.numberSettings(name, values.get(i));
             } else {
                 types.put(name, FoundType.TEXT);

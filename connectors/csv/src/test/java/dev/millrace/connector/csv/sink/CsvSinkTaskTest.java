@@ -41,7 +41,44 @@ class CsvSinkTaskTest {
     }
 
     @Nested
+    class With_a_suffix {
+
+        private static final String[] SETTINGS = {"file.name.template", "out{{suffix}}.csv", "file.max.records", "2"};
+
+        @Test
+        void the_first_file_has_the_plain_name() {
+            worker.start(SETTINGS).put(records(3, 7));
+            assertThat(worker.files()).containsOnlyKeys("out.csv", "out-0-00000000000000000005.csv");
+        }
+
+        @Test
+        void the_file_of_another_program_is_refused() throws IOException {
+            Files.writeString(Files.createDirectories(worker.output).resolve("out.csv"), "mine");
+            assertThatThrownBy(() -> CsvSinkConfig.check(
+                            Map.of("output.path", worker.output.toString(), SETTINGS[0], SETTINGS[1])))
+                    .hasMessageContaining("out.csv exists and is not replaced");
+            assertThatThrownBy(() -> worker.start(SETTINGS).put(records(0, 1)))
+                    .hasMessageContaining("out.csv exists and is not replaced");
+            assertThat(worker.files()).containsExactly(Map.entry("out.csv", "mine"));
+        }
+    }
+
+    @Nested
     class Files_are_finished {
+
+        @Test
+        void after_a_pause_of_the_records() {
+            CsvSinkTask task = worker.start("rotate.idle.ms", "1000");
+            task.put(records(0, 2));
+            worker.nowMs = 900;
+            task.put(records(2, 3));
+            worker.nowMs = 1899;
+            task.put(List.of());
+            assertThat(worker.files()).isEmpty();
+            worker.nowMs = 1900;
+            task.put(List.of());
+            assertThat(worker.files()).containsOnlyKeys(FIRST);
+        }
 
         @Test
         void after_a_number_of_records() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** One CSV file, or a folder with files for each topic. */
 final class CsvSink implements SinkType {
@@ -14,7 +15,7 @@ final class CsvSink implements SinkType {
     private static final String FOLDER = "output.path";
     private static final String TEMPLATE = "file.name.template";
     private static final String TOPIC = "{{topic}}";
-    private static final String NUMBERS = "-{{partition}}-{{start_offset:padding=true}}";
+    private static final String SUFFIX = "{{suffix}}";
     private static final Set<String> EXTENSIONS = Set.of("csv", "tsv", "tab", "psv", "txt");
     private static final Map<String, String> SEPARATORS = Map.of("tsv", "9", "tab", "9", "psv", "|");
 
@@ -54,6 +55,11 @@ final class CsvSink implements SinkType {
         }
         draft.set(FOLDER, folder, place);
         nameFiles(file, sink.table() == null ? place : sink.endpoint().at("table"), draft);
+        if (input.finite()) {
+            // One file for each topic. The end of a run finishes it; on workers, which know no end, a pause does.
+            draft.set("rotate.interval.ms", Long.toString(TimeUnit.DAYS.toMillis(1)));
+            draft.set("rotate.idle.ms", "30000");
+        }
         draft.set("csv.keep.formulas", "true");
     }
 
@@ -61,7 +67,7 @@ final class CsvSink implements SinkType {
         String extension = FilePath.extension(file);
         String name = EXTENSIONS.contains(extension) ? file : file + ".csv";
         int dot = name.lastIndexOf('.', name.length() - (FilePath.isCompressed(name) ? ".gz".length() + 1 : 1));
-        draft.set(TEMPLATE, name.substring(0, dot) + NUMBERS + name.substring(dot), place);
+        draft.set(TEMPLATE, name.substring(0, dot) + SUFFIX + name.substring(dot), place);
         if (FilePath.isCompressed(name)) {
             draft.set("file.compression.type", "gzip", place);
         }
@@ -84,7 +90,7 @@ final class CsvSink implements SinkType {
     public Optional<String> conflict(
             Map<String, String> sink, Input input, Map<String, String> source, List<Topics> own) {
         Path folder = Path.of(sink.getOrDefault(FOLDER, ""));
-        String template = sink.getOrDefault(TEMPLATE, "").replace(NUMBERS, "");
+        String template = sink.getOrDefault(TEMPLATE, "").replace(SUFFIX, "");
         boolean isRead = input.topics().stream()
                 .map(topics -> folder.resolve(template.replace(TOPIC, topics.isOne() ? topics.target() : "table")))
                 .anyMatch(file -> CsvSource.reads(source, file));

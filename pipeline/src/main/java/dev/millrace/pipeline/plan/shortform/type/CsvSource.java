@@ -61,7 +61,9 @@ final class CsvSource implements SourceType {
         }
         draft.set("topic", source.topicName(), endpoint.at("topic"));
         draft.set(DETECTION, "true");
+        draft.set("schema.generation.fine.timestamps", "true");
         draft.set("csv.null.field.indicator", "EMPTY_SEPARATORS");
+        draft.set("csv.skip.null.rows", "true");
         if (source.follow() != null) {
             draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
         }
@@ -93,6 +95,11 @@ final class CsvSource implements SourceType {
         boolean removesFiles = config.containsKey("finished.path")
                 || !config.getOrDefault("cleanup.policy", "NONE").equalsIgnoreCase("NONE");
         return !Boolean.parseBoolean(config.getOrDefault(FOLLOW, String.valueOf(removesFiles)));
+    }
+
+    @Override
+    public void requireColumn(String column, Place origin, Draft draft) {
+        draft.add("required.columns", column, origin);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +28,9 @@ public final class FileNameTemplate {
             Pattern.compile("\\{\\{\\s*(?<name>[a-z_]+)\\s*(?::\\s*(?<key>[a-z]+)\\s*=(?<value>[^}]*))?}}");
 
     private static final String VARIABLES = "{{topic}}, {{partition}}, {{start_offset}}, {{start_offset:padding=true}},"
-            + " {{timestamp:unit=yyyy-MM-dd}} and {{field:name=NAME}}";
+            + " {{timestamp:unit=yyyy-MM-dd}}, {{field:name=NAME}} and {{suffix}}";
+
+    private static final String SUFFIX = "suffix";
 
     /** The widths that other file sinks use. */
     private static final String PADDED_OFFSET = "%020d";
@@ -42,6 +45,7 @@ public final class FileNameTemplate {
     private final List<Part> parts = new ArrayList<>();
     private final Set<String> variables = new HashSet<>();
     private final ZoneId zone;
+    private final String template;
 
     /**
      * @param zone for the record's time
@@ -50,6 +54,7 @@ public final class FileNameTemplate {
      */
     public FileNameTemplate(String template, ZoneId zone) {
         this.zone = zone;
+        this.template = template;
         Matcher variable = VARIABLE.matcher(template);
         int start = 0;
         while (variable.find()) {
@@ -60,7 +65,7 @@ public final class FileNameTemplate {
         }
         addText(template.substring(start));
         for (String needed : List.of("partition", "start_offset")) {
-            if (!variables.contains(needed)) {
+            if (!variables.contains(needed) && !variables.contains(SUFFIX)) {
                 throw new IllegalArgumentException("add {{" + needed + "}}, so that each file has a name of its own");
             }
         }
@@ -91,13 +96,14 @@ public final class FileNameTemplate {
         if (name.equals("topic") && key == null) {
             return (record, startOffset) -> PathSegment.of(record.topic());
         }
+        if (name.equals(SUFFIX) && key == null) {
+            return (record, startOffset) ->
+                    startOffset < 0 ? "" : "-" + partition(record) + "-" + number(startOffset, true, PADDED_OFFSET);
+        }
         boolean isPadded = "padding".equals(key) && value.equals("true");
         if (key == null || (key.equals("padding") && (isPadded || value.equals("false")))) {
             if (name.equals("partition")) {
-                return (record, startOffset) -> number(
-                        isReplayed(record) ? record.kafkaPartition() : record.originalKafkaPartition(),
-                        isPadded,
-                        PADDED_PARTITION);
+                return (record, startOffset) -> number(partition(record), isPadded, PADDED_PARTITION);
             }
             if (name.equals("start_offset")) {
                 return (record, startOffset) -> startOffset < 0 ? "" : number(startOffset, isPadded, PADDED_OFFSET);
@@ -137,6 +143,10 @@ public final class FileNameTemplate {
         };
     }
 
+    private static int partition(SinkRecord record) {
+        return isReplayed(record) ? record.kafkaPartition() : record.originalKafkaPartition();
+    }
+
     private static String number(long number, boolean isPadded, String padded) {
         return isPadded ? String.format(Locale.ROOT, padded, number) : Long.toString(number);
     }
@@ -159,6 +169,19 @@ public final class FileNameTemplate {
     /** Returns the name of a file that begins with this record, relative to the output folder. */
     public String name(SinkRecord first) throws RecordException {
         return name(first, isReplayed(first) ? first.kafkaOffset() : first.originalKafkaOffset());
+    }
+
+    /** Returns the name without its suffix. Only the first partition may use it, so that no two tasks choose it. */
+    public Optional<String> plainName(SinkRecord first) throws RecordException {
+        boolean mayOmit = variables.contains(SUFFIX) && !variables.contains("start_offset");
+        return mayOmit && !isReplayed(first) && partition(first) == 0 ? Optional.of(group(first)) : Optional.empty();
+    }
+
+    /** Returns the name of the first file, if it is the same for all records. */
+    public Optional<String> fixedName() {
+        return variables.equals(Set.of(SUFFIX))
+                ? Optional.of(VARIABLE.matcher(template).replaceAll(""))
+                : Optional.empty();
     }
 
     /** The offsets of a replay topic start at 0 again, so they would repeat the names of existing files. */

@@ -175,6 +175,16 @@ public final class CsvSourceConfig {
         return schemas.findsTypes();
     }
 
+    public boolean findsFineTimestamps() {
+        return settings.getBoolean(SchemaSettings.GENERATED_FINE_TIMES);
+    }
+
+    /** Returns whether the settings name columns that only a file can confirm, other than those of {@code fields}. */
+    public boolean requiresColumns() {
+        return !settings.getList(Settings.REQUIRED_COLUMNS).isEmpty()
+                || !settings.getList(SchemaSettings.GENERATED_KEY_FIELDS).isEmpty();
+    }
+
     /** Returns the text that stands for null, if any. */
     public @Nullable String nullText() {
         return settings.getString(Settings.NULL_VALUE);
@@ -207,6 +217,7 @@ public final class CsvSourceConfig {
                 : value.fields().stream()
                         .map(field -> fields.ofSchema(field, columns))
                         .toList();
+        requireColumns(specs.stream().map(FieldSpec::name).toList());
         try {
             return new RowShape(
                     columns,
@@ -219,6 +230,28 @@ public final class CsvSourceConfig {
             throw new SettingException(
                     value == null ? Settings.FIELDS : SchemaSettings.VALUE_SCHEMA, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** An expression needs the exact name. A key finds its field in any letter case. */
+    private void requireColumns(List<String> names) {
+        for (String column : settings.getList(Settings.REQUIRED_COLUMNS)) {
+            if (!names.contains(column)) {
+                throw noColumn(Settings.REQUIRED_COLUMNS, column, names);
+            }
+        }
+        List<String> key = schemas.key().fields();
+        for (String setting : List.of(Settings.KEY_FIELDS, SchemaSettings.GENERATED_KEY_FIELDS)) {
+            for (String column : key.equals(settings.getList(setting)) ? key : List.<String>of()) {
+                if (ColumnNames.indexOf(names, column) < 0) {
+                    throw noColumn(setting, column, names);
+                }
+            }
+        }
+    }
+
+    private static SettingException noColumn(String setting, String column, List<String> names) {
+        return new SettingException(
+                setting, "there is no field '" + column + "'; the fields are: " + String.join(", ", names));
     }
 
     private static MalformedRows malformedRows(AbstractConfig settings) {

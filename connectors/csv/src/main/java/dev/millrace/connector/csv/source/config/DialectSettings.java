@@ -98,6 +98,9 @@ final class DialectSettings {
         if (settings.getBoolean(Settings.RESTORE_FORMULAS)) {
             leniencies.add(CsvDialect.Leniency.RESTORE_FORMULAS);
         }
+        if (settings.getBoolean(Settings.SKIP_NULL_ROWS)) {
+            leniencies.add(CsvDialect.Leniency.SKIP_NULL_ROWS);
+        }
         return leniencies;
     }
 }

@@ -30,12 +30,14 @@ public final class Settings {
     static final String SKIP_LINES = "csv.skip.lines";
     static final String IGNORE_BLANKS = "csv.ignore.leading.whitespace";
     static final String NULL_INDICATOR = "csv.null.field.indicator";
+    static final String SKIP_NULL_ROWS = "csv.skip.null.rows";
     static final String NULL_VALUE = "csv.null.value";
     static final String RESTORE_FORMULAS = "csv.restore.formulas";
     static final String DECIMAL = "csv.decimal.char";
     static final String THOUSANDS = "csv.thousands.char";
     static final String ROW_MAX_BYTES = "row.max.bytes";
     static final String FIELDS = "fields";
+    static final String REQUIRED_COLUMNS = "required.columns";
     static final String KEY_FIELDS = "key.fields";
     static final String TIMESTAMP_FIELD = "timestamp.field";
     static final String TIMEZONE = "parser.timestamp.timezone";
@@ -153,6 +155,18 @@ public final class Settings {
                         ConfigDef.Importance.LOW,
                         "The empty columns that are null instead of empty text: NEITHER, EMPTY_SEPARATORS (those without"
                                 + " quotes), EMPTY_QUOTES or BOTH.")
+                .define(
+                        SKIP_NULL_ROWS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether a line of separators is left out even if csv.null.field.indicator makes its columns null.")
+                .define(
+                        REQUIRED_COLUMNS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        ConfigDef.Importance.LOW,
+                        "Fields that the records must have under exactly these names, such as those that transforms read.")
                 .define(
                         NULL_VALUE,
                         ConfigDef.Type.STRING,

@@ -111,7 +111,8 @@ final class RowScanner {
             }
         }
         // If empty cells are null, a row of empty cells has a meaning.
-        isBlank[separator] = !dialect.nulls().isForSeparators();
+        isBlank[separator] =
+                !dialect.nulls().isForSeparators() || dialect.leniencies().contains(CsvDialect.Leniency.SKIP_NULL_ROWS);
     }
 
     /**

@@ -24,6 +24,9 @@ public final class TypeSearch {
 
     private static final Pattern WITH_TIME = Pattern.compile("[-/0-9]+[Tt ]");
 
+    private static final Pattern NANOSECONDS = Pattern.compile(":[0-9]{2}[.,][0-9]{6}0*[1-9]");
+    private static final Pattern MICROSECONDS = Pattern.compile(":[0-9]{2}[.,][0-9]{3}0*[1-9]");
+
     private static final int CODE_LENGTH_MIN = 9;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
     /** Words in the names of columns with codes that look like numbers. */
@@ -93,6 +96,15 @@ public final class TypeSearch {
             return isCode(column, filled) ? FoundType.TEXT : number;
         }
         return time(filled);
+    }
+
+    /** Returns a timestamp with as many digits after the second as the values have, and any other type as it is. */
+    public static FoundType withAllDigits(FoundType type, List<String> values) {
+        if (!type.name().equals("timestamp") || values.stream().noneMatch(MICROSECONDS.asPredicate())) {
+            return type;
+        }
+        boolean hasNanos = values.stream().anyMatch(NANOSECONDS.asPredicate());
+        return new FoundType(hasNanos ? "timestamp(9)" : "timestamp(6)", type.format());
     }
 
     private static FoundType number(List<String> values, NumberSymbols symbols) {
