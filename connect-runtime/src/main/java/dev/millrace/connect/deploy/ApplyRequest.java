@@ -43,6 +43,10 @@ public record ApplyRequest(@Nullable String deployment, List<Wanted> connectors,
         /** Neither reads nor writes the history, so that no further topic has the passwords. Owners and claims are ignored. */
         NO_HISTORY;
 
+        public static Set<Flag> dryRunIf(boolean dryRun) {
+            return dryRun ? Set.of(DRY_RUN) : Set.of();
+        }
+
         /** Returns whether only the worker's own process may set the flag. */
         public boolean isInternal() {
             return this == REPLACE || this == VALIDATED || this == NO_HISTORY;
@@ -82,6 +86,17 @@ public record ApplyRequest(@Nullable String deployment, List<Wanted> connectors,
             Objects.requireNonNull(name, "name is missing");
             config = config == null ? Map.of() : Map.copyOf(config);
         }
+    }
+
+    /** Returns this request for a cluster that stores no owners and claims. */
+    public ApplyRequest withoutOwner() {
+        return new ApplyRequest(
+                null,
+                connectors.stream()
+                        .map(wanted -> new Wanted(wanted.name(), wanted.config(), wanted.initialState()))
+                        .toList(),
+                topics,
+                flags);
     }
 
     public boolean has(Flag flag) {

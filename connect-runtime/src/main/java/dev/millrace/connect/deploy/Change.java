@@ -19,7 +19,7 @@ public record Change(String connector, Action action, TargetState state, List<Se
         CREATE,
         UPDATE,
         DELETE,
-        /** Changes only the deployment that owns the connector. */
+        /** Changes only the deployment that owns the connector, or its claims. */
         ADOPT,
         NONE;
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** The cluster that a deployment changes. Configs have their passwords in clear text. A failed call throws. */
 public interface ConnectCluster {
@@ -27,6 +27,9 @@ public interface ConnectCluster {
     /** Returns the owners of the existing connectors that have one. */
     Map<String, Owner> owners();
 
+    /** Returns the claims of the existing connectors that have some. */
+    Map<String, List<String>> claims();
+
     /** Returns the config with its secrets hidden. */
     Map<String, String> mask(Map<String, String> config);
 
@@ -37,18 +40,10 @@ public interface ConnectCluster {
 
     void createTopic(ApplyRequest.Topic topic);
 
-    void create(String name, Deployed connector);
-
-    void update(String name, Map<String, String> config);
-
-    void delete(String name);
-
-    /** Returns whether a write with this failure has certainly changed nothing. */
-    boolean isRefusal(RuntimeException failure);
-
-    /** Saves a connector for a rollback, before it is changed. Also called for a new one, to check the history. */
-    void saveBefore(String name);
-
-    /** Adds a completed change to the history. */
-    void saveAfter(Change change, @Nullable String deployment);
+    /**
+     * Writes the changes of a rollout, and adds them to the history. Reports a failure in its result.
+     *
+     * @param recheck compares again; a cluster with transactions calls it inside the one that writes
+     */
+    WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck);
 }

@@ -7,61 +7,90 @@ import dev.millrace.connect.deploy.Change.Action;
 import dev.millrace.connect.deploy.ConnectCluster.Deployed;
 import dev.millrace.connect.deploy.ConnectCluster.Owner;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the steps from a cluster's connectors to the wanted ones, and validates them. Writes nothing. */
+/** Decides the steps from a cluster's connectors to the wanted ones. Reports only errors, and writes nothing. */
 final class Planner {
 
     private final ConnectCluster cluster;
     private final Map<String, Owner> owners;
+    private final Map<String, List<String>> claims;
     private final Consumer<Problem> problems;
 
     Planner(ConnectCluster cluster, Consumer<Problem> problems) {
         this.cluster = cluster;
         this.owners = new TreeMap<>(cluster.owners());
+        this.claims = new TreeMap<>(cluster.claims());
         this.problems = problems;
     }
 
-    /** Returns the steps of a request. Deletions come last, so that an earlier failure deletes nothing. */
     List<Step> steps(ApplyRequest request) {
+        return steps(
+                request,
+                request.has(Flag.REPLACE)
+                        ? undeclared(cluster.names(), request)
+                        : PruneRules.select(request, owners, problems));
+    }
+
+    /** Returns the steps after which the request's deployment has exactly its connectors. */
+    List<Step> restoration(ApplyRequest request) {
+        return steps(request, undeclared(parts(request.deployment()), request));
+    }
+
+    List<Step> deletions(List<String> names, List<String> deployments) {
+        Set<String> all = new LinkedHashSet<>(names);
+        for (String deployment : deployments) {
+            List<String> parts = parts(deployment);
+            if (parts.isEmpty()) {
+                problems.accept(Problem.error(
+                        "", "", "no connector in deployment " + deployment + ": millrace get lists the deployments"));
+            }
+            all.addAll(parts);
+        }
+        return deletions(all);
+    }
+
+    /** Deletions come last, so that an earlier failure deletes nothing. */
+    private List<Step> steps(ApplyRequest request, List<String> deleted) {
         List<Step> steps = new ArrayList<>();
         request.connectors().forEach(wanted -> steps.add(step(request, wanted)));
-        steps.addAll(
-                deletions(request.has(Flag.REPLACE) ? others(request) : PruneRules.select(request, owners, problems)));
+        steps.addAll(deletions(deleted));
+        ClaimRules.check(steps, claims, this::owner, problems);
         return steps;
     }
 
-    private List<String> others(ApplyRequest request) {
-        var others = new TreeSet<>(cluster.names());
+    private List<String> parts(@Nullable String deployment) {
+        return owners.keySet().stream()
+                .filter(name -> Objects.equals(owner(name), deployment))
+                .toList();
+    }
+
+    private static List<String> undeclared(Collection<String> names, ApplyRequest request) {
+        var others = new TreeSet<>(names);
         request.connectors().forEach(wanted -> others.remove(wanted.name()));
         return List.copyOf(others);
     }
 
-    List<Step> deletions(List<String> names) {
+    private List<Step> deletions(Collection<String> names) {
         List<Step> steps = new ArrayList<>();
-        for (String name : new LinkedHashSet<>(names)) {
-            cluster.connector(name)
-                    .ifPresentOrElse(
-                            present -> steps.add(new Step(
-                                    new Change(
-                                            name,
-                                            Action.DELETE,
-                                            present.state(),
-                                            List.of(),
-                                            Change.Outcome.NOT_APPLIED),
-                                    present,
-                                    null,
-                                    owner(name))),
-                            () -> problems.accept(
-                                    Problem.error(name, "", "no such connector: millrace get lists them")));
+        for (String name : names) {
+            Deployed present = cluster.connector(name).orElse(null);
+            if (present == null) {
+                problems.accept(Problem.error(name, "", "no such connector: millrace get lists them"));
+            } else {
+                var change = new Change(name, Action.DELETE, present.state(), List.of(), Change.Outcome.NOT_APPLIED);
+                steps.add(new Step(change, present, null, owner(name), owner(name), claims(name)));
+            }
         }
         return steps;
     }
@@ -72,7 +101,10 @@ final class Planner {
         Map<String, String> present = before == null ? Map.of() : before.config();
         var after = new Deployed(keepHidden(wanted, present), before == null ? wanted.initialState() : before.state());
         List<Change.Setting> settings = Change.Setting.between(present, after.config(), cluster::mask);
-        Action action = before == null ? Action.CREATE : settings.isEmpty() ? adoption(request, name) : Action.UPDATE;
+        // An exported config has no claims, and still writes the same topics.
+        List<String> claimed = settings.isEmpty() && wanted.claims().isEmpty() ? claims(name) : wanted.claims();
+        Action action =
+                before == null ? Action.CREATE : settings.isEmpty() ? adoption(request, name, claimed) : Action.UPDATE;
         String owner = owner(name);
         if (action != Action.NONE
                 && owner != null
@@ -84,21 +116,22 @@ final class Planner {
                     "belongs to deployment " + owner + ": pass --deployment " + owner
                             + " or --take-over, or rename the connector"));
         }
-        if (action.writesConfig() && !request.has(Flag.VALIDATED)) {
-            cluster.validate(name, after.config())
-                    .forEach(problem -> problems.accept(problem.judged(request.has(Flag.STRICT))));
-        }
         return new Step(
                 new Change(name, action, after.state(), settings, Change.Outcome.NOT_APPLIED),
                 before,
                 after,
-                request.deployment() == null ? owner : request.deployment());
+                owner,
+                request.deployment() == null ? owner : request.deployment(),
+                claimed);
     }
 
-    private Action adoption(ApplyRequest request, String name) {
-        return request.deployment() == null || new Owner(request.deployment(), false).equals(owners.get(name))
-                ? Action.NONE
-                : Action.ADOPT;
+    private Action adoption(ApplyRequest request, String name, List<String> claimed) {
+        boolean owned = request.deployment() == null || new Owner(request.deployment(), false).equals(owners.get(name));
+        return owned && claimed.equals(claims(name)) ? Action.NONE : Action.ADOPT;
+    }
+
+    private List<String> claims(String name) {
+        return claims.getOrDefault(name, List.of());
     }
 
     private @Nullable String owner(String name) {

@@ -1,5 +1,7 @@
 package dev.millrace.connect.deploy;
 
+import java.util.Objects;
+
 /**
  * A finding about a connector. An error prevents the whole deployment.
  *
@@ -17,6 +19,12 @@ public record Problem(String connector, String setting, Severity severity, Strin
 
     public static Problem error(String connector, String setting, String message) {
         return new Problem(connector, setting, Severity.ERROR, message);
+    }
+
+    /** Returns the error for a failed call, with its consequence before the cause. */
+    public static Problem failure(String connector, String consequence, RuntimeException cause) {
+        return error(
+                connector, "", consequence + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
     }
 
     public static Problem warning(String connector, String message) {

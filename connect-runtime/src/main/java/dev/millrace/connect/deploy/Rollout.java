@@ -1,142 +1,121 @@
 package dev.millrace.connect.deploy;
 
+import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change.Outcome;
-import dev.millrace.connect.deploy.ConnectCluster.Deployed;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Runs one request: validates all steps, writes them in order, and undoes them in reverse order when one fails. */
+/**
+ * Runs one request: compares and validates all connectors, creates the topics, and has the cluster write the changes on the
+ * condition that the comparison still holds.
+ */
 public final class Rollout {
     private final ConnectCluster cluster;
+    private final Cause cause;
+    private final Function<Planner, List<Step>> comparison;
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, Outcome> topics = new LinkedHashMap<>();
-    private final Map<String, Outcome> outcomes = new HashMap<>();
 
-    private Rollout(ConnectCluster cluster) {
+    private Rollout(ConnectCluster cluster, Cause cause, Function<Planner, List<Step>> comparison) {
         this.cluster = cluster;
+        this.cause = cause;
+        this.comparison = comparison;
     }
 
     public static ApplyReport apply(ConnectCluster cluster, ApplyRequest request) {
-        var rollout = new Rollout(cluster);
-        return rollout.run(
-                new Planner(cluster, rollout.problems::add).steps(request),
-                cluster.missingTopics(request.topics(), rollout.problems::add),
-                request.has(ApplyRequest.Flag.DRY_RUN));
+        return new Rollout(cluster, Cause.of(Cause.Kind.APPLY), planner -> planner.steps(request)).run(request);
     }
 
-    public static ApplyReport delete(ConnectCluster cluster, List<String> names, boolean dryRun) {
-        var rollout = new Rollout(cluster);
-        return rollout.run(new Planner(cluster, rollout.problems::add).deletions(names), List.of(), dryRun);
+    /** Applies earlier configs of some connectors. */
+    public static ApplyReport rollback(ConnectCluster cluster, ApplyRequest request) {
+        return new Rollout(cluster, Cause.of(Cause.Kind.ROLLBACK), planner -> planner.steps(request)).run(request);
     }
 
-    private ApplyReport run(List<Step> steps, List<ApplyRequest.Topic> missing, boolean dryRun) {
-        missing.forEach(topic -> topics.put(topic.name(), Outcome.NOT_APPLIED));
-        List<Step> changes = steps.stream()
-                .filter(step -> step.change().action() != Change.Action.NONE)
-                .toList();
-        List<Step> writes = steps.stream()
-                .filter(step -> step.change().action().writesConfig())
-                .toList();
-        if (!dryRun && problems.stream().noneMatch(Problem::blocks) && prepare(writes, missing) && write(writes)) {
-            changes.forEach(this::save);
+    /** Applies the parts of an earlier rollout, and deletes the other connectors of its deployment. */
+    public static ApplyReport restore(ConnectCluster cluster, ApplyRequest request, int number) {
+        return new Rollout(cluster, new Cause(Cause.Kind.ROLLBACK, number), planner -> planner.restoration(request))
+                .run(request);
+    }
+
+    /** Deletes connectors, and all connectors of some deployments. */
+    public static ApplyReport delete(
+            ConnectCluster cluster, List<String> names, List<String> deployments, boolean dryRun) {
+        return new Rollout(cluster, Cause.of(Cause.Kind.DELETE), planner -> planner.deletions(names, deployments))
+                .run(new ApplyRequest(null, List.of(), List.of(), Flag.dryRunIf(dryRun)));
+    }
+
+    /** Runs the comparison with the topics and flags of a request. */
+    private ApplyReport run(ApplyRequest request) {
+        List<Step> steps = comparison.apply(new Planner(cluster, problems::add));
+        if (!request.has(Flag.VALIDATED)) {
+            steps.forEach(step -> validate(step, request.has(Flag.STRICT)));
         }
+        List<ApplyRequest.Topic> missing = cluster.missingTopics(request.topics(), problems::add);
+        missing.forEach(topic -> topics.put(topic.name(), Outcome.NOT_APPLIED));
+        List<Step> changes = steps.stream().filter(Step::changes).toList();
+        boolean proceeds = !request.has(Flag.DRY_RUN) && problems.stream().noneMatch(Problem::blocks);
+        WriteResult written = proceeds && create(missing) && !changes.isEmpty()
+                ? cluster.write(changes, cause, () -> recheck(steps))
+                : WriteResult.NOTHING;
+        problems.addAll(written.problems());
         return new ApplyReport(
                 steps.stream()
-                        .map(step -> step.change().with(outcomes.getOrDefault(step.connector(), Outcome.NOT_APPLIED)))
+                        .map(step -> step.change().with(written.outcome(step.connector())))
                         .toList(),
                 topics,
                 problems);
     }
 
-    private boolean prepare(List<Step> writes, List<ApplyRequest.Topic> missing) {
-        return attempt("", "no connector was changed", () -> {
-            writes.forEach(step -> cluster.saveBefore(step.connector()));
+    private void validate(Step step, boolean strict) {
+        if (step.writesConfig() && step.after() != null) {
+            cluster.validate(step.connector(), step.after().config())
+                    .forEach(problem -> problems.add(problem.judged(strict)));
+        }
+    }
+
+    private boolean create(List<ApplyRequest.Topic> missing) {
+        try {
             for (ApplyRequest.Topic topic : missing) {
                 topics.put(topic.name(), Outcome.UNKNOWN);
                 cluster.createTopic(topic);
                 topics.put(topic.name(), Outcome.APPLIED);
             }
-        });
-    }
-
-    private boolean write(List<Step> steps) {
-        Deque<Step> begun = new ArrayDeque<>();
-        for (Step step : steps) {
-            begun.push(step);
-            if (!attempt(
-                    step.connector(),
-                    "the change failed",
-                    () -> move(step.connector(), step.before(), step.after(), Outcome.APPLIED))) {
-                begun.forEach(done -> attempt(done.connector(), "the undo failed", () -> undo(done)));
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private void undo(Step step) {
-        Outcome outcome = outcomes.get(step.connector());
-        // A write whose answer was lost may have taken effect.
-        if (outcome == Outcome.APPLIED || (outcome == Outcome.UNKNOWN && holds(step.connector(), step.after()))) {
-            move(step.connector(), step.after(), step.before(), Outcome.UNDONE);
-        }
-    }
-
-    private void move(String name, @Nullable Deployed from, @Nullable Deployed to, Outcome reached) {
-        if (!holds(name, from)) {
-            throw new ConnectException("another client has changed the connector meanwhile");
-        }
-        Outcome previous = outcomes.getOrDefault(name, Outcome.NOT_APPLIED);
-        outcomes.put(name, Outcome.UNKNOWN);
-        try {
-            if (to == null) {
-                cluster.delete(name);
-            } else if (from == null) {
-                cluster.create(name, to);
-            } else {
-                cluster.update(name, to.config());
-            }
-        } catch (RuntimeException e) {
-            if (cluster.isRefusal(e)) {
-                outcomes.put(name, previous);
-            }
-            throw e;
-        }
-        outcomes.put(name, reached);
-    }
-
-    private boolean holds(String name, @Nullable Deployed expected) {
-        return cluster.connector(name)
-                .map(Deployed::config)
-                .equals(Optional.ofNullable(expected).map(Deployed::config));
-    }
-
-    private void save(Step step) {
-        if (attempt(
-                step.connector(),
-                "the history lacks this change",
-                () -> cluster.saveAfter(step.change(), step.deployment()))) {
-            outcomes.put(step.connector(), Outcome.APPLIED);
-        }
-    }
-
-    private boolean attempt(String connector, String failure, Runnable action) {
-        try {
-            action.run();
             return true;
         } catch (RuntimeException e) {
-            problems.add(Problem.error(
-                    connector, "", failure + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString())));
+            problems.add(Problem.failure("", "no connector was changed", e));
             return false;
         }
+    }
+
+    private Recheck recheck(List<Step> compared) {
+        List<Problem> errors = new ArrayList<>();
+        List<Step> present = comparison.apply(new Planner(cluster, errors::add));
+        if (errors.isEmpty() && present.stream().noneMatch(Step::changes)) {
+            return new Recheck(false, List.of());
+        }
+        List<String> changed = Stream.concat(missingIn(present, compared), missingIn(compared, present))
+                .distinct()
+                .sorted()
+                .toList();
+        return new Recheck(
+                true,
+                changed.isEmpty()
+                        ? errors
+                        : List.of(
+                                Problem.error(
+                                        "",
+                                        "",
+                                        "another client has changed " + String.join(", ", changed)
+                                                + " meanwhile, so this command has changed no connector: check millrace history, and repeat it")));
+    }
+
+    private static Stream<String> missingIn(List<Step> others, List<Step> steps) {
+        return steps.stream()
+                .filter(step -> others.stream().noneMatch(step::isSameAs))
+                .map(Step::connector);
     }
 }

@@ -1,4 +1,4 @@
-/** Declarative deployment: the differences between wanted and present connectors, their rollout, and their history. */
+/** Declarative deployment: the differences between wanted and present connectors, and their rollout. */
 @Deterministic
 package dev.millrace.connect.deploy;
 

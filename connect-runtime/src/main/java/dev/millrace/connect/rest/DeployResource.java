@@ -1,11 +1,13 @@
 package dev.millrace.connect.rest;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
-import dev.millrace.connect.deploy.ConnectorHistory;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.deploy.PartitionRange;
-import dev.millrace.connect.deploy.SavedOffsets;
+import dev.millrace.connect.deploy.history.ConnectorHistory;
+import dev.millrace.connect.deploy.history.DeploymentHistory;
+import dev.millrace.connect.deploy.history.SavedOffsets;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Deployments;
@@ -21,6 +23,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /deploy}. A rollout is answered with status 200 and its report, also when the report has errors. */
@@ -35,9 +38,16 @@ public final class DeployResource {
     }
 
     /** The body of a deletion. */
-    public record Deletion(List<String> connectors, boolean dryRun) {
+    public record Deletion(
+            List<String> connectors,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> deployments,
+            boolean dryRun) {
         public Deletion {
-            connectors = List.copyOf(Objects.requireNonNull(connectors, "connectors is missing"));
+            if (deployments == null) {
+                Objects.requireNonNull(connectors, "connectors is missing");
+            }
+            connectors = connectors == null ? List.of() : List.copyOf(connectors);
+            deployments = deployments == null ? List.of() : List.copyOf(deployments);
         }
     }
 
@@ -66,7 +76,26 @@ public final class DeployResource {
     @Path("/delete")
     public ApplyReport delete(@Nullable Deletion body) {
         Deletion deletion = required(body);
-        return deployments.delete(deletion.connectors(), deletion.dryRun());
+        return deployments.delete(deletion.connectors(), deletion.deployments(), deletion.dryRun());
+    }
+
+    @GET
+    @Path("/deployments")
+    public Set<String> deployments() {
+        return deployments.deployments();
+    }
+
+    @GET
+    @Path("/deployments/{deployment}/history")
+    public DeploymentHistory deploymentHistory(@PathParam("deployment") String deployment) {
+        return deployments.deploymentHistory(deployment);
+    }
+
+    @POST
+    @Path("/deployments/{deployment}/rollback")
+    public ApplyReport rollbackDeployment(@PathParam("deployment") String deployment, @Nullable Rollback body) {
+        Rollback rollback = required(body);
+        return deployments.rollbackDeployment(deployment, rollback.revision(), rollback.dryRun());
     }
 
     @GET

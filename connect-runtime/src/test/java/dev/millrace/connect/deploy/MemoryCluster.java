@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** A cluster whose writes can fail. An {@link IllegalArgumentException} is a refusal. */
-final class MemoryCluster implements ConnectCluster {
+final class MemoryCluster implements ConnectCluster, StepwiseCluster {
     final Map<String, Deployed> connectors = new TreeMap<>();
     final Map<String, Owner> owners = new TreeMap<>();
     final List<String> writes = new ArrayList<>();
@@ -76,19 +76,29 @@ final class MemoryCluster implements ConnectCluster {
     }
 
     @Override
-    public void saveBefore(String name) {
-        write("save " + name, () -> {});
+    public Map<String, List<String>> claims() {
+        return Map.of();
     }
 
     @Override
-    public void saveAfter(Change change, @Nullable String deployment) {
-        write(
-                "record " + change.connector(),
+    public WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck) {
+        return StepwiseWrite.run(this, changes);
+    }
+
+    @Override
+    public void saveBefore(List<Step> changes) {
+        changes.stream().filter(Step::writesConfig).forEach(step -> write("save " + step.connector(), () -> {}));
+    }
+
+    @Override
+    public void saveAfter(List<Step> changes) {
+        changes.forEach(step -> write(
+                "record " + step.connector(),
                 () -> owners.compute(
-                        change.connector(),
-                        (name, old) -> deployment == null || !connectors.containsKey(name)
+                        step.connector(),
+                        (name, old) -> step.deployment() == null || step.after() == null
                                 ? null
-                                : new Owner(deployment, false)));
+                                : new Owner(step.deployment(), false))));
     }
 
     private void write(String write, Runnable effect) {

@@ -1,28 +1,31 @@
 package dev.millrace.connect.worker.deployment;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
-import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
-import dev.millrace.connect.deploy.ConnectorHistory;
 import dev.millrace.connect.deploy.ConnectorSummary;
-import dev.millrace.connect.deploy.History;
 import dev.millrace.connect.deploy.PartitionRange;
-import dev.millrace.connect.deploy.Revision;
 import dev.millrace.connect.deploy.Rollout;
-import dev.millrace.connect.deploy.SavedOffsets;
+import dev.millrace.connect.deploy.history.ConnectorHistory;
+import dev.millrace.connect.deploy.history.DeploymentHistory;
+import dev.millrace.connect.deploy.history.History;
+import dev.millrace.connect.deploy.history.Inventory;
+import dev.millrace.connect.deploy.history.Revision;
+import dev.millrace.connect.deploy.history.Rollback;
+import dev.millrace.connect.deploy.history.SavedOffsets;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves declarative deployment on a worker, so that secrets are compared where they are stored, and a rollout ends in order
- * when its client is gone. Keeps no state between requests. Any thread; changes run one at a time.
+ * when its client is gone. Keeps no state between requests. Any thread. The rollouts of one worker
+ * queue here, so that they don't refuse each other; {@link AtomicWrite} orders those of different workers.
  */
 public final class Deployments {
     private static final long TURN_TIMEOUT_SECONDS = 30;
@@ -48,61 +52,54 @@ public final class Deployments {
     }
 
     public ApplyReport apply(ApplyRequest request) {
-        boolean withHistory = !request.has(ApplyRequest.Flag.NO_HISTORY);
-        Supplier<ApplyReport> rollout = () -> Rollout.apply(new WorkerCluster(worker, clock, withHistory), request);
+        Supplier<ApplyReport> rollout = () ->
+                withStore(!request.has(ApplyRequest.Flag.NO_HISTORY), store -> Rollout.apply(cluster(store), request));
         return request.has(ApplyRequest.Flag.DRY_RUN) ? rollout.get() : inTurn(rollout);
     }
 
-    public ApplyReport delete(List<String> names, boolean dryRun) {
-        return inTurn(cluster -> Rollout.delete(cluster, names, dryRun));
+    /** Deletes connectors, and all connectors of some deployments. */
+    public ApplyReport delete(List<String> names, List<String> deployments, boolean dryRun) {
+        return change(store -> Rollout.delete(cluster(store), names, deployments, dryRun));
     }
 
-    /**
-     * Restores a revision, also of a deleted connector.
-     *
-     * @param number null for the newest revision that differs from the present config
-     */
+    /** See {@link Rollback#connector}. */
     public ApplyReport rollback(String name, @Nullable Integer number, boolean dryRun) {
-        return inTurn(cluster -> {
-            ConnectorPlan plan = cluster.plans().get(name);
-            Revision revision = cluster.history().revisions(name).stream()
-                    .sorted(Comparator.comparingInt(Revision::number).reversed())
-                    .filter(candidate -> number == null
-                            ? plan == null || !cluster.matches(candidate, plan)
-                            : candidate.number() == number)
-                    .findFirst()
-                    .orElseThrow(() -> RequestRefusedException.notFound("connector " + name + " has no "
-                            + (number == null ? "earlier config" : "revision " + number)
-                            + ": millrace history lists its revisions"));
-            Revision newest = cluster.history().newest(name).orElseThrow();
-            return Rollout.apply(
-                    cluster,
-                    new ApplyRequest(
-                            newest.deployment(),
-                            List.of(new ApplyRequest.Wanted(
-                                    name, cluster.comparable(revision.config()), newest.state())),
-                            List.of(),
-                            dryRun ? Set.of(ApplyRequest.Flag.DRY_RUN) : Set.of()));
-        });
+        return change(store -> new Rollback(cluster(store), store.inventory(), dryRun).connector(name, number))
+                .orElseThrow(() -> RequestRefusedException.notFound("connector " + name + " has no "
+                        + (number == null ? "earlier config" : "revision " + number)
+                        + ": millrace history lists its revisions"));
+    }
+
+    /** See {@link Rollback#deployment}. */
+    public ApplyReport rollbackDeployment(String name, @Nullable Integer number, boolean dryRun) {
+        return change(store -> new Rollback(cluster(store), store.inventory(), dryRun).deployment(name, number))
+                .orElseThrow(() -> RequestRefusedException.notFound("deployment " + name + " has no "
+                        + (number == null ? "earlier rollout" : "rollout " + number)
+                        + ": millrace history lists its rollouts"));
     }
 
     public Map<String, ConnectorSummary> connectors() {
-        WorkerCluster cluster = cluster();
-        Map<String, ConnectCluster.Owner> owners = cluster.owners();
+        Inventory inventory = inventory();
+        Map<String, ConnectCluster.Owner> owners = inventory.owners();
         Map<String, ConnectorSummary> all = new TreeMap<>();
-        cluster.plans().forEach((name, plan) -> {
+        inventory.connectors().forEach((name, plan) -> {
             ConnectCluster.Owner owner = owners.get(name);
             all.put(name, new ConnectorSummary(plan.target(), owner == null ? null : owner.deployment()));
         });
         return all;
     }
 
+    /** Returns the names of the deployments with a history, deleted ones included. */
+    public Set<String> deployments() {
+        return inventory().history().deployments();
+    }
+
     /** Returns the values that a setting has in the present configs, and in all revisions that a rollback can restore. */
     public Set<String> valuesOf(String setting) {
-        WorkerCluster cluster = cluster();
-        History history = cluster.history();
+        Inventory inventory = inventory();
+        History history = inventory.history();
         return Stream.concat(
-                        cluster.plans().values().stream().map(ConnectorPlan::config),
+                        inventory.connectors().values().stream().map(ConnectorPlan::config),
                         history.connectors().stream()
                                 .flatMap(name -> history.revisions(name).stream())
                                 .map(Revision::config))
@@ -111,43 +108,67 @@ public final class Deployments {
     }
 
     public ConnectorHistory history(String name) {
-        WorkerCluster cluster = cluster();
-        List<ConnectorHistory.Entry> entries = new ArrayList<>();
-        Map<String, String> previous = Map.of();
-        for (Revision revision : cluster.history().revisions(name)) {
-            Map<String, String> config = cluster.comparable(revision.config());
-            entries.add(new ConnectorHistory.Entry(
-                    revision.number(),
-                    revision.timeMs(),
-                    revision.action(),
-                    revision.deployment(),
-                    Change.Setting.between(previous, config, cluster::mask)));
-            previous = config;
-        }
-        if (entries.isEmpty() && !cluster.plans().containsKey(name)) {
+        Inventory inventory = inventory();
+        ConnectorHistory history = ConnectorHistory.of(name, inventory.history(), inventory.forms());
+        if (history.revisions().isEmpty() && !inventory.connectors().containsKey(name)) {
             throw RequestRefusedException.notFound("no connector " + name + ": millrace get lists them");
         }
-        return new ConnectorHistory(entries, cluster.history().offsets(name));
+        return history;
+    }
+
+    public DeploymentHistory deploymentHistory(String name) {
+        Inventory inventory = inventory();
+        DeploymentHistory history = DeploymentHistory.of(name, inventory.history(), inventory.forms());
+        if (history.rollouts().isEmpty()) {
+            throw RequestRefusedException.notFound("no deployment " + name + ": millrace get lists them");
+        }
+        return history;
     }
 
     public SavedOffsets saveOffsets(String name, List<ConnectorOffsets.Entry> offsets) {
-        return inTurn(cluster -> cluster.history().addOffsets(cluster.plan(name).name(), offsets, clock.millis()));
+        return change(store -> {
+            plan(store.inventory(), name);
+            var saved = new AtomicReference<SavedOffsets>();
+            store.updateHistory(inventory -> saved.set(inventory.history().addOffsets(name, offsets, clock.millis())));
+            return requireNonNull(saved.get());
+        });
     }
 
     public void forgetOffsets(String name, int number) {
-        cluster().history().removeOffsets(name, number);
+        try (var store = new InventoryStore(worker, true)) {
+            store.updateHistory(inventory -> inventory.history().removeOffsets(name, number));
+        }
     }
 
     public List<PartitionRange> partitions(String name, @Nullable Long timeMs) {
-        return SinkPartitions.of(worker.worker(), name, cluster().plan(name).config(), timeMs);
+        ConnectorPlan plan = plan(withStore(false, InventoryStore::inventory), name);
+        return SinkPartitions.of(worker.worker(), name, plan.config(), timeMs);
     }
 
-    private WorkerCluster cluster() {
-        return new WorkerCluster(worker, clock, true);
+    private static ConnectorPlan plan(Inventory inventory, String name) {
+        ConnectorPlan plan = inventory.connectors().get(name);
+        if (plan == null) {
+            throw RequestRefusedException.notFound("Connector " + name + " not found");
+        }
+        return plan;
     }
 
-    private <T> T inTurn(Function<WorkerCluster, T> change) {
-        return inTurn(() -> change.apply(cluster()));
+    private WorkerCluster cluster(InventoryStore store) {
+        return new WorkerCluster(worker, store, clock);
+    }
+
+    private Inventory inventory() {
+        return withStore(true, InventoryStore::inventory);
+    }
+
+    private <T> T change(Function<InventoryStore, T> change) {
+        return inTurn(() -> withStore(true, change));
+    }
+
+    private <T> T withStore(boolean withHistory, Function<InventoryStore, T> request) {
+        try (var store = new InventoryStore(worker, withHistory)) {
+            return request.apply(store);
+        }
     }
 
     private <T> T inTurn(Supplier<T> change) {

@@ -1,28 +1,33 @@
 package dev.millrace.connect.worker.storage;
 
-import dev.millrace.connect.plan.PlanRecords;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Writes to the config topic. One thread at a time. */
+/** Writes to the config topic, and to the topics that change together with it. One thread at a time. */
 public interface ConfigWriter {
     /**
-     * Reads the topic to its end, writes the decided records, and reads them back.
+     * Reads the config topic to its end, writes the decided records, and waits until they can be read.
      *
      * @param decide may be called several times; its last result is written
-     * @throws ConnectException when the topic could not be written or read
+     * @throws ConnectException when a topic could not be written or read
      */
-    void write(Supplier<List<PlanRecords.Entry>> decide);
+    void write(Supplier<List<ProducerRecord<byte[], byte[]>>> decide);
+
+    /**
+     * Returns whether a write is all or nothing, and follows no write that its decision has missed. A failed one has then
+     * changed nothing, unless it throws {@link IndeterminateWriteException}.
+     */
+    default boolean isAtomic() {
+        return false;
+    }
 
     /** Returns a writer without transactions. Of two workers that write at once, the later one wins. */
     static ConfigWriter direct(StorageLog log, String topic) {
         return decide -> {
             log.readToEndNow(topic);
-            decide.get().stream()
-                    .map(entry -> log.append(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value()))
-                    .toList()
-                    .forEach(write -> log.readBack(Futures.get(write, "write to topic " + topic)));
+            log.readBack(
+                    Futures.sendAll(decide.get(), record -> log.append(record.topic(), record.key(), record.value())));
         };
     }
 }

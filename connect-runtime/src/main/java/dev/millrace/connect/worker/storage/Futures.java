@@ -1,11 +1,16 @@
 package dev.millrace.connect.worker.storage;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Waits for the answers of Kafka's clients. */
@@ -20,6 +25,18 @@ public final class Futures {
      */
     public static <T> T get(Future<T> future, String action) {
         return get(future, action, StorageLog.TIMEOUT);
+    }
+
+    /** Sends all records, and then waits for their acknowledgements. */
+    static List<RecordMetadata> sendAll(
+            List<ProducerRecord<byte[], byte[]>> records,
+            Function<ProducerRecord<byte[], byte[]>, Future<RecordMetadata>> send) {
+        List<Future<RecordMetadata>> writes = records.stream().map(send).toList();
+        return IntStream.range(0, records.size())
+                .mapToObj(index -> get(
+                        writes.get(index),
+                        "write to topic " + records.get(index).topic()))
+                .toList();
     }
 
     /** Waits with its own limit. The futures of Kafka's admin client ignore {@code orTimeout}. */

@@ -11,13 +11,16 @@ import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.PlanRecords;
 import dev.millrace.connect.statemachine.Decision;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -88,15 +91,60 @@ public final class PlanStore implements StorageLog.Reader {
         var last = new AtomicReference<Decision<PlanEvent>>();
         synchronized (oneCommand) {
             writer.write(() -> {
-                synchronized (plan) {
-                    last.set(plan.decide(command));
-                }
-                return last.get() instanceof Decision.Happens<PlanEvent> happens
-                        ? happens.events().stream().map(PlanRecords::encode).toList()
-                        : List.of();
+                Decision<PlanEvent> decision = decide(command);
+                last.set(decision);
+                return records(decision);
             });
         }
         return requireNonNull(last.get());
+    }
+
+    /** Commands for different connectors, with records for other topics. */
+    public record Batch(List<PlanCommand> commands, List<ProducerRecord<byte[], byte[]>> others) {
+        public static final Batch EMPTY = new Batch(List.of(), List.of());
+    }
+
+    /**
+     * Runs a batch in one write.
+     *
+     * @param decide called when the image is up to date; see {@link ConfigWriter#write}
+     * @throws ConnectException when a command is refused, or a topic could not be written or read back
+     */
+    public void executeAll(ConfigWriter writer, Supplier<Batch> decide) {
+        synchronized (oneCommand) {
+            writer.write(() -> {
+                Batch batch = decide.get();
+                List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+                for (PlanCommand command : batch.commands()) {
+                    Decision<PlanEvent> decision = decide(command);
+                    if (decision instanceof Decision.Refused<?> refused) {
+                        throw new ConnectException(refused.message());
+                    }
+                    records.addAll(records(decision));
+                }
+                records.addAll(batch.others());
+                return records;
+            });
+        }
+    }
+
+    private Decision<PlanEvent> decide(PlanCommand command) {
+        synchronized (plan) {
+            return plan.decide(command);
+        }
+    }
+
+    private List<ProducerRecord<byte[], byte[]>> records(Decision<PlanEvent> decision) {
+        return decision instanceof Decision.Happens<PlanEvent> happens
+                ? happens.events().stream()
+                        .map(PlanRecords::encode)
+                        .map(this::record)
+                        .toList()
+                : List.of();
+    }
+
+    private ProducerRecord<byte[], byte[]> record(PlanRecords.Entry entry) {
+        return new ProducerRecord<>(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value());
     }
 
     /** Runs a command without a transaction. */
@@ -107,7 +155,7 @@ public final class PlanStore implements StorageLog.Reader {
     /** Sends a request to all running workers. This worker has received it when the method returns. */
     public void broadcast(ConfigWriter writer, Broadcast broadcast) {
         synchronized (oneCommand) {
-            writer.write(() -> List.of(BroadcastRecords.encode(broadcast)));
+            writer.write(() -> List.of(record(BroadcastRecords.encode(broadcast))));
         }
     }
 

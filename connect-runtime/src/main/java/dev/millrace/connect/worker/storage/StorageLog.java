@@ -154,13 +154,20 @@ public final class StorageLog implements AutoCloseable {
                 .toCompletableFuture();
     }
 
-    /** Waits until a written record has been read. */
-    void readBack(RecordMetadata written) {
-        Futures.get(
-                readTo(
-                        written.topic(),
-                        Map.of(new TopicPartition(written.topic(), written.partition()), written.offset() + 1)),
-                "read topic " + written.topic());
+    /** Waits until written records have been read. For a topic that this log does not read, waits until others can. */
+    void readBack(List<RecordMetadata> written) {
+        Map<TopicPartition, Long> ends = written.stream()
+                .collect(Collectors.toMap(
+                        record -> new TopicPartition(record.topic(), record.partition()),
+                        record -> record.offset() + 1,
+                        Math::max));
+        ends.forEach((partition, end) -> {
+            if (readers.containsKey(partition.topic())) {
+                Futures.get(readTo(partition.topic(), Map.of(partition, end)), "read topic " + partition.topic());
+            } else if (admin != null) {
+                StableOffset.await(admin, partition, end);
+            }
+        });
     }
 
     private CompletableFuture<Void> readTo(String topic, Map<TopicPartition, Long> ends) {

@@ -1,11 +1,8 @@
 package dev.millrace.connect.worker.storage;
 
-import dev.millrace.connect.plan.PlanRecords;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -40,6 +37,9 @@ public final class TransactionalConfigWriter implements ConfigWriter, AutoClosea
     private volatile @Nullable Producer<byte[], byte[]> producer;
     private volatile boolean closed;
 
+    /** Whether the present write may have taken effect. */
+    private boolean commitRequested;
+
     public TransactionalConfigWriter(StorageLog log, String topic, Supplier<Producer<byte[], byte[]>> newProducer) {
         this.log = log;
         this.topic = topic;
@@ -47,25 +47,44 @@ public final class TransactionalConfigWriter implements ConfigWriter, AutoClosea
     }
 
     @Override
-    public void write(Supplier<List<PlanRecords.Entry>> decide) {
+    public boolean isAtomic() {
+        return true;
+    }
+
+    @Override
+    public void write(Supplier<List<ProducerRecord<byte[], byte[]>>> decide) {
+        commitRequested = false;
+        try {
+            writeInTurn(decide);
+        } catch (RuntimeException e) {
+            if (!commitRequested) {
+                throw e;
+            }
+            discardProducer(); // The next producer waits for the end of this transaction.
+            throw new IndeterminateWriteException(e);
+        }
+    }
+
+    private void writeInTurn(Supplier<List<ProducerRecord<byte[], byte[]>>> decide) {
         long startNs = System.nanoTime();
         for (int failures = 0; !closed; ) {
             log.readToEndNow(topic);
-            List<PlanRecords.Entry> entries = decide.get();
-            if (entries.isEmpty()) {
+            List<ProducerRecord<byte[], byte[]>> records = decide.get();
+            if (records.isEmpty()) {
                 return;
             }
-            RecordMetadata last;
+            List<RecordMetadata> written;
             try {
                 Producer<byte[], byte[]> current = producer;
                 if (current == null) {
                     fenceOthers();
                     continue;
                 }
-                last = commit(current, entries);
+                written = commit(current, records);
             } catch (KafkaException e) {
                 discardProducer();
-                if (!isFencing(e) || System.nanoTime() - startNs > StorageLog.TIMEOUT.toNanos()) {
+                // A worker that wakes from a long pause decides once more, and learns whether its commit has happened.
+                if (!isFencing(e) || (failures > 0 && System.nanoTime() - startNs > StorageLog.TIMEOUT.toNanos())) {
                     throw new ConnectException(
                             "Could not write to topic " + topic + ": "
                                     + Objects.requireNonNullElse(e.getCause(), e)
@@ -76,7 +95,7 @@ public final class TransactionalConfigWriter implements ConfigWriter, AutoClosea
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BACKOFF.backoff(failures++)));
                 continue;
             }
-            log.readBack(last);
+            log.readBack(written);
             return;
         }
         throw new ConnectException("The worker is stopping");
@@ -88,15 +107,13 @@ public final class TransactionalConfigWriter implements ConfigWriter, AutoClosea
         opened.initTransactions();
     }
 
-    private RecordMetadata commit(Producer<byte[], byte[]> current, List<PlanRecords.Entry> entries) {
+    private List<RecordMetadata> commit(
+            Producer<byte[], byte[]> current, List<ProducerRecord<byte[], byte[]>> records) {
         current.beginTransaction();
-        List<Future<RecordMetadata>> writes = entries.stream()
-                .map(entry -> current.send(
-                        new ProducerRecord<>(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value())))
-                .toList();
-        RecordMetadata last = Futures.get(writes.get(writes.size() - 1), "write to topic " + topic);
+        List<RecordMetadata> written = Futures.sendAll(records, current::send);
+        commitRequested = true;
         current.commitTransaction();
-        return last;
+        return written;
     }
 
     /** The error depends on the step at which the producer was fenced. An id that has expired counts as well. */

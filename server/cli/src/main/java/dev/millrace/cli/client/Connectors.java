@@ -33,13 +33,18 @@ public final class Connectors {
         List<String> names = names();
         for (String name : wanted) {
             if (!names.contains(name)) {
-                throw new UserError("no connector " + name + ": "
-                        + NearestName.of(name, names)
-                                .map(near -> "did you mean " + near + "?")
-                                .orElse("millrace get lists them"));
+                throw unknown(name, names);
             }
         }
         return wanted.isEmpty() ? names : wanted.stream().distinct().toList();
+    }
+
+    /** Returns the error for a name that is not among the known ones. */
+    public static UserError unknown(String name, List<String> known) {
+        return new UserError("no connector " + name + ": "
+                + NearestName.of(name, known)
+                        .map(near -> "did you mean " + near + "?")
+                        .orElse("millrace get lists them"));
     }
 
     /** Returns the config as the worker answers. Kafka Connect's has passwords in clear text. */
@@ -77,6 +82,24 @@ public final class Connectors {
                             : new ConnectorSummary(derivedTarget(name), null));
         }
         return summaries;
+    }
+
+    /** Returns the names of the deployments, deleted ones included; none on Kafka Connect. */
+    public List<String> deployments() {
+        Optional<JsonNode> names = client.isMillrace() ? client.find("/deploy/deployments") : Optional.empty();
+        return names.stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Returns the connectors that a deployment owns on Millrace, by name. */
+    public Map<String, ConnectorSummary> ofDeployment(String deployment) {
+        Map<String, ConnectorSummary> parts = new TreeMap<>();
+        client.get("/deploy/connectors")
+                .forEachEntry((name, summary) -> parts.put(name, RestClient.as(summary, ConnectorSummary.class)));
+        parts.values().removeIf(summary -> !deployment.equals(summary.deployment()));
+        return parts;
     }
 
     public ConnectorSummary summary(String name) {

@@ -22,6 +22,11 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
             return id == null ? "connector" : "task " + id;
         }
 
+        /** Returns the whole trace, or only its {@link #error}. */
+        public List<String> errorLines(boolean whole) {
+            return whole && trace != null ? trace.replace("\t", "    ").lines().toList() : List.of(error());
+        }
+
         /** Returns the first line of the trace and its last cause, unless that repeats it. */
         public String error() {
             List<String> lines = Objects.requireNonNullElse(trace, "").lines().toList();

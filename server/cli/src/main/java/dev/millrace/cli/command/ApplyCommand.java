@@ -4,6 +4,7 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.Deployer;
 import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.plan.Plan;
@@ -86,7 +87,9 @@ final class ApplyCommand extends RestCommand {
                     case REPLACE, VALIDATED, NO_HISTORY -> false;
                 })
                 .collect(Collectors.toSet());
-        return new Deployer(client, invocation::progress)
-                .apply(plan.request(deployment, !invocation.has("skip-topics"), flags));
+        var deployer = new Deployer(client, invocation::progress);
+        ApplyRequest request = plan.request(deployment, !invocation.has("skip-topics"), flags);
+        ApplyReport report = deployer.apply(request);
+        return declaration.kind() == Declaration.Kind.PIPELINE ? deployer.withUndeclaredParts(request, report) : report;
     }
 }

@@ -1,13 +1,14 @@
 package dev.millrace.cli.command;
 
-import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.Deployer;
+import dev.millrace.cli.deploy.Selection;
 import dev.millrace.connect.deploy.ApplyReport;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.cli.Options;
 
-/** {@code millrace delete}: deletes connectors by name. */
+/** {@code millrace delete}: deletes connectors and whole deployments. */
 final class DeleteCommand extends RestCommand {
     @Override
     public String name() {
@@ -21,22 +22,25 @@ final class DeleteCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Deletes connectors. Their offsets and topics stay, and on Millrace rollback restores them.";
+        return "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them.";
     }
 
     @Override
     Options ownOptions() {
-        return new Options().addOption(DeployCommands.dryRunOption());
+        return new Options().addOption(DeployCommands.deploymentOption()).addOption(DeployCommands.dryRunOption());
     }
 
     @Override
     Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
-        if (invocation.arguments().isEmpty()) {
+        Optional<String> deployment = DeployCommands.deployment(invocation);
+        if (invocation.arguments().isEmpty() && deployment.isEmpty()) {
             throw new UsageException("no NAME given");
         }
         boolean dryRun = invocation.has("dry-run");
-        ApplyReport report = new Deployer(client, invocation::progress)
-                .delete(new Connectors(client).select(invocation.arguments()), dryRun);
+        Selection selection = deployment.isPresent()
+                ? Selection.ofDeployment(client, deployment.get())
+                : Selection.of(client, invocation.arguments());
+        ApplyReport report = new Deployer(client, invocation::progress).delete(selection, dryRun);
         return RolloutResult.of(report, dryRun, List.of(), WaitOptions.watch(invocation, client));
     }
 }

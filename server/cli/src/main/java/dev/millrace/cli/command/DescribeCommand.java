@@ -1,10 +1,14 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.cli.deploy.Description;
+import dev.millrace.cli.deploy.Selection;
+import java.util.List;
+import java.util.Optional;
 import org.apache.commons.cli.Options;
 
-/** {@code millrace describe}: shows one connector in detail. */
+/** {@code millrace describe}: shows one connector in detail, or the parts of a deployment. */
 final class DescribeCommand extends RestCommand {
     @Override
     public String name() {
@@ -18,16 +22,27 @@ final class DescribeCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Shows a connector's config, and the state, progress and failures of its tasks.";
+        return "Shows the state, progress and failures of a pipeline's parts, or of a connector's tasks with its config.";
     }
 
     @Override
     Options ownOptions() {
-        return new Options().addOption(Command.flag("trace", "Show the whole stack trace of each failure."));
+        return new Options()
+                .addOption(DeployCommands.deploymentOption())
+                .addOption(Command.flag("trace", "Show the whole stack trace of each failure."));
     }
 
     @Override
     Result run(Invocation invocation, RestClient client) throws UsageException {
+        Optional<String> deployment = DeployCommands.deployment(invocation);
+        if (deployment.isEmpty()) {
+            deployment = Selection.of(client, List.of(invocation.requiredArgument("NAME"))).deployments().stream()
+                    .findFirst();
+        }
+        if (deployment.isPresent()) {
+            DeploymentDescription parts = DeploymentDescription.read(client, deployment.get());
+            return new Result(parts, parts.lines(invocation.has("trace")));
+        }
         Description description = Description.read(client, invocation.requiredArgument("NAME"));
         return new Result(description, description.lines(invocation.has("trace")));
     }

@@ -32,7 +32,7 @@ final class GetCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Lists these connectors, or all, with their states.";
+        return "Lists these connectors, the parts of these pipelines, or all, with their states.";
     }
 
     @Override

@@ -2,16 +2,13 @@ package dev.millrace.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.client.RestClient;
-import dev.millrace.cli.deploy.ChangeText;
-import dev.millrace.connect.deploy.Change;
-import dev.millrace.connect.deploy.ConnectorHistory;
-import dev.millrace.connect.deploy.SavedOffsets;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import dev.millrace.cli.deploy.HistorySubject;
+import dev.millrace.cli.deploy.HistoryText;
+import dev.millrace.connect.deploy.history.ConnectorHistory;
+import dev.millrace.connect.deploy.history.DeploymentHistory;
 import org.apache.commons.cli.Options;
 
-/** {@code millrace history}: lists the revisions and saved offsets of a connector. */
+/** {@code millrace history}: lists the revisions and saved offsets of a connector, or the rollouts of a deployment. */
 final class HistoryCommand extends RestCommand {
     @Override
     public String name() {
@@ -25,33 +22,22 @@ final class HistoryCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Lists the revisions of a connector for rollback, and its offset changes for offsets undo.";
+        return "Lists the rollouts of a pipeline, or the revisions and offset changes of a connector.";
     }
 
     @Override
     Options ownOptions() {
-        return new Options();
+        return new Options().addOption(DeployCommands.deploymentOption());
     }
 
     @Override
     Result run(Invocation invocation, RestClient client) throws UsageException {
-        String name = invocation.requiredArgument("NAME");
-        client.requireMillrace(name());
-        JsonNode answer = client.get(RestClient.path("deploy", "connectors", name, "history"));
-        ConnectorHistory history = RestClient.as(answer, ConnectorHistory.class);
-        List<String> lines = new ArrayList<>();
-        for (ConnectorHistory.Entry revision : history.revisions()) {
-            lines.add("revision " + revision.number() + ", " + Instant.ofEpochMilli(revision.timeMs()) + ": "
-                    + (revision.action() == Change.Action.NONE
-                            ? "found in the cluster"
-                            : ChangeText.word(revision.action()))
-                    + (revision.deployment() == null ? "" : ", deployment " + revision.deployment()));
-            lines.addAll(ChangeText.settings(revision.settings()));
-        }
-        for (SavedOffsets saved : history.offsets()) {
-            lines.add("offset change " + saved.number() + ", " + Instant.ofEpochMilli(saved.timeMs()) + ", partitions: "
-                    + saved.offsets().size());
-        }
-        return new Result(answer, lines.isEmpty() ? List.of("no history") : lines);
+        HistorySubject subject = DeployCommands.historySubject(invocation, client, name());
+        JsonNode answer = client.get(subject.path("history"));
+        return new Result(
+                answer,
+                subject.isDeployment()
+                        ? HistoryText.of(RestClient.as(answer, DeploymentHistory.class))
+                        : HistoryText.of(RestClient.as(answer, ConnectorHistory.class)));
     }
 }

@@ -14,7 +14,7 @@ final class RestartCommand extends LifecycleCommand {
 
     @Override
     public String description() {
-        return "Restarts connectors with their tasks.";
+        return "Restarts connectors or whole pipelines with their tasks.";
     }
 
     @Override

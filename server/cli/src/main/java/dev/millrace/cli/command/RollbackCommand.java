@@ -7,7 +7,7 @@ import dev.millrace.connect.deploy.ApplyReport;
 import java.util.List;
 import org.apache.commons.cli.Options;
 
-/** {@code millrace rollback}: restores an earlier config. */
+/** {@code millrace rollback}: restores an earlier config or rollout. */
 final class RollbackCommand extends RestCommand {
     @Override
     public String name() {
@@ -21,14 +21,15 @@ final class RollbackCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Restores the previous config of a connector, or a deleted connector.";
+        return "Restores the previous rollout of a pipeline, or the previous config of a connector, also after delete.";
     }
 
     @Override
     Options ownOptions() {
         return WaitOptions.addTo(new Options()
                 .addOption(Command.valued(
-                        "to", "REVISION", "A revision from millrace history, instead of the previous one."))
+                        "to", "REVISION", "A rollout or revision from millrace history, instead of the previous one."))
+                .addOption(DeployCommands.deploymentOption())
                 .addOption(DeployCommands.dryRunOption()));
     }
 
@@ -36,11 +37,9 @@ final class RollbackCommand extends RestCommand {
     Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
         boolean dryRun = invocation.has("dry-run");
         StatusWatch watch = WaitOptions.watch(invocation, client);
+        Integer number = invocation.number("to", 1).orElse(null);
         ApplyReport report = new Deployer(client, invocation::progress)
-                .rollback(
-                        invocation.requiredArgument("NAME"),
-                        invocation.number("to", 1).orElse(null),
-                        dryRun);
+                .rollback(DeployCommands.historySubject(invocation, client, name()), number, dryRun);
         return RolloutResult.of(report, dryRun, List.of(), watch);
     }
 }

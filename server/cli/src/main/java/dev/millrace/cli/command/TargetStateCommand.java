@@ -20,9 +20,10 @@ final class TargetStateCommand extends LifecycleCommand {
     @Override
     public String description() {
         return switch (target) {
-            case PAUSED -> "Pauses connectors. Their tasks keep their connections, and move no records.";
-            case RUNNING -> "Resumes paused or stopped connectors.";
-            case STOPPED -> "Stops connectors and ends their tasks. Configs and offsets stay.";
+            case PAUSED ->
+                "Pauses connectors or whole pipelines. Their tasks keep their connections, and move no records.";
+            case RUNNING -> "Resumes paused or stopped connectors, or whole pipelines.";
+            case STOPPED -> "Stops connectors or whole pipelines, and ends their tasks. Configs and offsets stay.";
         };
     }
 

@@ -5,10 +5,12 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
 import dev.millrace.server.UserError;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,22 +41,35 @@ public final class Deployer {
         if (request.has(ApplyRequest.Flag.PRUNE)) {
             client.requireMillrace("--prune");
         }
-        return withProgress(() -> Rollout.apply(
-                new KafkaCluster(client),
-                new ApplyRequest(null, request.connectors(), request.topics(), request.flags())));
+        return withProgress(() -> Rollout.apply(new KafkaCluster(client), request.withoutOwner()));
     }
 
-    public ApplyReport delete(List<String> names, boolean dryRun) {
+    /** Adds a warning for each connector that the request's deployment owns, and the request neither declares nor prunes. */
+    public ApplyReport withUndeclaredParts(ApplyRequest request, ApplyReport report) {
+        if (request.deployment() == null || report.failed() || !client.isMillrace()) {
+            return report;
+        }
+        List<String> undeclared = new ArrayList<>(
+                new Connectors(client).ofDeployment(request.deployment()).keySet());
+        report.changes().forEach(change -> undeclared.remove(change.connector()));
+        List<Problem> problems = new ArrayList<>(report.problems());
+        undeclared.forEach(name -> problems.add(Problem.warning(
+                name,
+                "belongs to " + request.deployment() + ", but the file does not declare it: --prune deletes it")));
+        return new ApplyReport(report.changes(), report.topics(), problems);
+    }
+
+    public ApplyReport delete(Selection selection, boolean dryRun) {
         return client.isMillrace()
-                ? post("/deploy/delete", new DeployResource.Deletion(names, dryRun))
-                : withProgress(() -> Rollout.delete(new KafkaCluster(client), names, dryRun));
+                ? post(
+                        "/deploy/delete",
+                        new DeployResource.Deletion(selection.connectors(), selection.deployments(), dryRun))
+                : withProgress(
+                        () -> Rollout.delete(new KafkaCluster(client), selection.connectors(), List.of(), dryRun));
     }
 
-    public ApplyReport rollback(String name, @Nullable Integer revision, boolean dryRun) {
-        client.requireMillrace("rollback");
-        return post(
-                RestClient.path("deploy", "connectors", name, "rollback"),
-                new DeployResource.Rollback(revision, dryRun));
+    public ApplyReport rollback(HistorySubject subject, @Nullable Integer revision, boolean dryRun) {
+        return post(subject.path("rollback"), new DeployResource.Rollback(revision, dryRun));
     }
 
     private ApplyReport post(String path, Object body) {

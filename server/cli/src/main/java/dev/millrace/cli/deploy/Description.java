@@ -90,7 +90,7 @@ public record Description(
     private List<String> failures(Status.Part part, boolean traces) {
         List<String> lines = new ArrayList<>();
         if (part.trace() != null && status.failures().contains(part)) {
-            lines.addAll(traces ? part.trace().replace("\t", "    ").lines().toList() : List.of(part.error()));
+            lines.addAll(part.errorLines(traces));
         }
         JsonNode activity = detailsOf(part).path("activity");
         String previous = "";

@@ -4,9 +4,14 @@ import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyRequest;
-import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.ConnectCluster;
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Recheck;
+import dev.millrace.connect.deploy.Step;
+import dev.millrace.connect.deploy.StepwiseCluster;
+import dev.millrace.connect.deploy.StepwiseWrite;
+import dev.millrace.connect.deploy.WriteResult;
 import dev.millrace.connect.plan.TargetState;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** A cluster behind Kafka Connect's API, which has no owners, history or topics. */
-final class KafkaCluster implements ConnectCluster {
+final class KafkaCluster implements ConnectCluster, StepwiseCluster {
     private final RestClient client;
     private final Connectors connectors;
     private final Masking masking;
@@ -42,6 +47,11 @@ final class KafkaCluster implements ConnectCluster {
 
     @Override
     public Map<String, Owner> owners() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, List<String>> claims() {
         return Map.of();
     }
 
@@ -90,21 +100,26 @@ final class KafkaCluster implements ConnectCluster {
     }
 
     @Override
+    public WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck) {
+        return StepwiseWrite.run(this, changes);
+    }
+
+    @Override
     public void create(String name, Deployed connector) {
         Map<String, Object> body = new HashMap<>(Map.of("name", name, "config", connector.config()));
         // Older workers refuse the field.
         if (connector.state() != TargetState.RUNNING) {
             body.put("initial_state", connector.state());
         }
-        write("POST", "/connectors", body, connector.config());
+        send("POST", "/connectors", body, connector.config());
     }
 
     @Override
     public void update(String name, Map<String, String> config) {
-        write("PUT", RestClient.path("connectors", name, "config"), config, config);
+        send("PUT", RestClient.path("connectors", name, "config"), config, config);
     }
 
-    private void write(String method, String path, Object body, Map<String, String> config) {
+    private void send(String method, String path, Object body, Map<String, String> config) {
         try {
             client.send(method, path, body);
         } catch (RestException e) {
@@ -120,15 +135,5 @@ final class KafkaCluster implements ConnectCluster {
     @Override
     public boolean isRefusal(RuntimeException failure) {
         return failure instanceof RestException refused && refused.status() / 100 == 4;
-    }
-
-    @Override
-    public void saveBefore(String name) {
-        // There is no history.
-    }
-
-    @Override
-    public void saveAfter(Change change, @Nullable String deployment) {
-        // There is no history.
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.cli.client.RestClient;
@@ -12,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -160,6 +162,66 @@ class DeployCommandsTest {
         assertThat(run(0, "apply @")).contains("create topic made: done", "not deployed", "--only count");
         run(0, "diff @ --exit-code");
         assertThat(run(1, "apply @ --set n=3")).contains("has 2 partitions");
+    }
+
+    /** Declares a pipeline of sinks in the form {@code name=batchSize}. */
+    private void declarePipeline(String name, String... sinks) throws IOException {
+        var text = new StringBuilder("name: " + name + "\nconnectors:\n");
+        for (String sink : sinks) {
+            text.append("  %s: {connector.class: %s, topics: ten, door.code: sesame, batch.size: %s}\n"
+                    .formatted(sink.split("=", 2)[0], DeployedSink.class.getName(), sink.split("=", 2)[1]));
+        }
+        Files.writeString(folder.resolve("pipeline.yaml"), text);
+    }
+
+    @Test
+    void a_whole_pipeline_is_operated_by_its_name() throws IOException {
+        declarePipeline("whole", "whole-a=1", "whole-b=1");
+        run(0, "apply @");
+
+        await().untilAsserted(() ->
+                assertThat(run(0, "describe whole")).containsPattern("whole-b +sink +RUNNING +1 RUNNING +10 "));
+        assertThat(run(0, "pause whole")).contains("whole-a: PAUSED", "whole-b: PAUSED");
+        assertThat(run(0, "get whole")).hasLineCount(4);
+        assertThat(run(1, "get whol")).contains("did you mean whole?");
+        assertThat(run(0, "delete whole")).contains("whole-a: done", "whole-b: done");
+        assertThat(run(1, "describe whole")).contains("no connector in deployment whole");
+        assertThat(run(0, "rollback whole")).contains("whole-a: PAUSED", "whole-b: PAUSED");
+    }
+
+    @Test
+    void a_pipeline_lists_its_rollouts_and_returns_to_one() throws IOException {
+        declarePipeline("versions", "versions-a=1", "versions-b=1");
+        run(0, "apply @ --wait 0");
+        declarePipeline("versions", "versions-a=2", "versions-c=2");
+
+        assertThat(run(0, "apply @ --wait 0")).contains("warning: versions-b: belongs to versions", "--prune");
+        assertThat(run(0, "apply @ --wait 0 --prune")).doesNotContain("warning");
+        assertThat(run(0, "rollback versions --to 1 --wait 0"))
+                .contains("update connector versions-a", "create connector versions-b", "delete connector versions-c");
+        assertThat(run(0, "history versions"))
+                .contains("  update versions-a\n    - batch.size: 1\n    + batch.size: 2", "rollback to rollout 1");
+        assertThat(run(1, "rollback versions --to 9")).contains("has no rollout 9");
+        run(0, "history versions --output json");
+    }
+
+    @Test
+    void a_name_stands_for_the_connector_before_the_pipeline() throws IOException {
+        declarePipeline("twin", "twin=1", "twin-b=1");
+        run(0, "apply @ --wait 0");
+
+        assertThat(run(0, "delete twin")).doesNotContain("twin-b");
+        assertThat(run(0, "history twin")).contains("revision 2");
+        assertThat(run(0, "history --deployment twin")).contains("rollout 2");
+        assertThat(run(2, "delete twin --deployment twin")).contains("either");
+        assertThat(run(0, "delete --deployment twin")).contains("twin-b: done");
+    }
+
+    @Test
+    void the_flags_of_a_run_are_refused() {
+        assertThatThrownBy(() -> client.send(
+                        "POST", "/deploy/apply", Map.of("connectors", List.of(), "flags", List.of("REPLACE"))))
+                .hasMessageContaining("REPLACE is for millrace run");
     }
 
     @Test

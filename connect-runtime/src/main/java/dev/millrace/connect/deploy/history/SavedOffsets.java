@@ -1,4 +1,4 @@
-package dev.millrace.connect.deploy;
+package dev.millrace.connect.deploy.history;
 
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import java.util.List;

@@ -1,7 +1,8 @@
-package dev.millrace.connect.deploy;
+package dev.millrace.connect.deploy.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.plan.TargetState;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,16 @@ class HistoryTest {
     @Test
     void keeps_the_newest_revisions_under_a_bounded_number_of_keys() {
         for (int i = 0; i < 45; i++) {
-            read().addRevision("a", Change.Action.UPDATE, null, TargetState.RUNNING, Map.of(), i);
+            read().add(
+                            "a",
+                            new Revision(
+                                    read().nextRevision("a"),
+                                    i,
+                                    Change.Action.UPDATE,
+                                    null,
+                                    TargetState.RUNNING,
+                                    Map.of(),
+                                    List.of()));
         }
         assertThat(topic).hasSize(History.SLOTS);
         assertThat(read().revisions("a"))

@@ -1,6 +1,9 @@
-package dev.millrace.connect.deploy;
+package dev.millrace.connect.deploy.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.plan.TargetState;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,4 +19,9 @@ public record Revision(
         Change.Action action,
         @Nullable String deployment,
         TargetState state,
-        Map<String, String> config) {}
+        Map<String, String> config,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> claims) {
+    public Revision {
+        claims = claims == null ? List.of() : claims;
+    }
+}

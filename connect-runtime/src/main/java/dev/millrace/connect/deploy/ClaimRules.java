@@ -1,0 +1,64 @@
+package dev.millrace.connect.deploy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses a connector that claims a topic of another deployment. A claim is a topic, or a prefix with a final {@code *}. */
+final class ClaimRules {
+    private static final String ANY = "*";
+
+    private ClaimRules() {}
+
+    /** @param claims of the existing connectors */
+    static void check(
+            List<Step> steps,
+            Map<String, List<String>> claims,
+            Function<String, @Nullable String> owner,
+            Consumer<Problem> problems) {
+        Map<String, List<String>> others = new TreeMap<>(claims);
+        steps.forEach(step -> others.remove(step.connector()));
+        for (Step step : steps) {
+            if (step.changes() && step.after() != null) {
+                others.entrySet().stream()
+                        .flatMap(other ->
+                                conflict(step, other.getKey(), owner.apply(other.getKey()), other.getValue()).stream())
+                        .findFirst()
+                        .ifPresent(problems);
+            }
+        }
+    }
+
+    private static Optional<Problem> conflict(Step step, String other, @Nullable String owner, List<String> held) {
+        if (owner != null && owner.equals(step.deployment())) {
+            return Optional.empty();
+        }
+        return step.claims().stream()
+                .flatMap(wanted -> held.stream().flatMap(claim -> overlap(wanted, claim).stream()))
+                .findFirst()
+                .map(topic -> Problem.error(
+                        step.connector(),
+                        "",
+                        (step.deployment() == null ? "this pipeline" : "pipeline " + step.deployment())
+                                + " and "
+                                + (owner == null ? "connector " + other : "pipeline " + owner + " (" + other + ")")
+                                + " would both write " + (topic.endsWith(ANY) ? "the topics " : "topic ") + topic
+                                + ": name another with topic: in a source or in the job's code, or run millrace delete "
+                                + other));
+    }
+
+    /** Returns the narrower of two claims, if the other one covers it. */
+    private static Optional<String> overlap(String first, String second) {
+        return covers(first, second)
+                ? Optional.of(second)
+                : covers(second, first) ? Optional.of(first) : Optional.empty();
+    }
+
+    private static boolean covers(String claim, String other) {
+        return claim.endsWith(ANY) ? other.startsWith(claim.substring(0, claim.length() - 1)) : claim.equals(other);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.millrace.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.millrace.cli.TextTable;
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.client.Status;
+import dev.millrace.connect.plan.TargetState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A deployment as one table of its parts, in the order in which records pass them. */
+public record DeploymentDescription(String deployment, List<Part> parts) {
+    private static final List<String> TYPES = List.of("source", "job", "sink");
+
+    /**
+     * A connector or job, with the sums over its tasks since their last start.
+     *
+     * @param state FAILED if one of its tasks has failed
+     * @param lag null if unknown
+     * @param failures the number of recent failures of the connector and its tasks
+     */
+    public record Part(
+            String name,
+            String type,
+            TargetState target,
+            String state,
+            long records,
+            long recordsPerSecond,
+            @Nullable Long lag,
+            long failedRecords,
+            int failures,
+            Status status) {
+
+        /** @param details the answer of {@code GET /connectors/{name}/status/details} */
+        static Part of(Status status, TargetState target, JsonNode details) {
+            List<JsonNode> tasks = details.path("tasks")
+                    .valueStream()
+                    .map(task -> task.path("activity"))
+                    .toList();
+            return new Part(
+                    status.name(),
+                    details.path("type").asText(status.type()),
+                    target,
+                    status.failures().isEmpty() ? status.connector().state() : "FAILED",
+                    sum(tasks, "records"),
+                    sum(tasks, "records_per_second"),
+                    details.hasNonNull("lag") ? details.path("lag").asLong() : null,
+                    sum(tasks, "failed_records"),
+                    details.at("/connector/activity/failures").size()
+                            + tasks.stream()
+                                    .mapToInt(task -> task.path("failures").size())
+                                    .sum(),
+                    status);
+        }
+
+        private static long sum(List<JsonNode> activities, String figure) {
+            return Math.round(activities.stream()
+                    .mapToDouble(activity -> activity.path("flow").path(figure).asDouble())
+                    .sum());
+        }
+
+        private int position() {
+            return TYPES.contains(type) ? TYPES.indexOf(type) : TYPES.size();
+        }
+    }
+
+    public DeploymentDescription {
+        parts = parts.stream()
+                .sorted(Comparator.comparingInt(Part::position).thenComparing(Part::name))
+                .toList();
+    }
+
+    public static DeploymentDescription read(RestClient client, String deployment) {
+        var connectors = new Connectors(client);
+        List<Part> parts = new ArrayList<>();
+        Selection.ofDeployment(client, deployment)
+                .parts(client)
+                .forEach((name, summary) -> parts.add(Part.of(
+                        connectors.status(name),
+                        summary.state(),
+                        connectors.details(name).orElse(MissingNode.getInstance()))));
+        return new DeploymentDescription(deployment, parts);
+    }
+
+    public List<String> lines(boolean traces) {
+        var table = new TextTable(List.of(
+                "part", "type", "state", "tasks", "records", "per second", "lag", "failed records", "failures"));
+        List<String> errors = new ArrayList<>();
+        for (Part part : parts) {
+            table.add(List.of(
+                    part.name(),
+                    part.type(),
+                    part.state(),
+                    part.status().taskStates(),
+                    Long.toString(part.records()),
+                    Long.toString(part.recordsPerSecond()),
+                    Objects.toString(part.lag(), ""),
+                    Long.toString(part.failedRecords()),
+                    Integer.toString(part.failures())));
+            for (Status.Part failed : part.status().failures()) {
+                errors.add("");
+                errors.add(part.name() + ", " + failed.label() + ":");
+                failed.errorLines(traces).forEach(line -> errors.add("  " + line));
+            }
+        }
+        List<String> lines = new ArrayList<>(List.of("deployment " + deployment, ""));
+        lines.addAll(table.render().lines().toList());
+        lines.addAll(errors);
+        return lines;
+    }
+}
