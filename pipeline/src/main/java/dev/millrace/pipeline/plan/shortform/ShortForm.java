@@ -95,11 +95,7 @@ public final class ShortForm {
     private void addSink(Sink sink, Subscription subscription, boolean finite) {
         SinkType type = Types.of(sink);
         Draft draft = draft(sink.endpoint(), type.connectorClass());
-        var input = new SinkType.Input(
-                subscription.topics(), finite, subscription.topics().stream().allMatch(read -> sources.stream()
-                        .anyMatch(source -> source.source().key().isEmpty()
-                                && source.type().name().equals("csv")
-                                && source.writer().known().contains(read))));
+        var input = new SinkType.Input(subscription.topics(), finite);
         if (sink.table() != null && !input.isOneTopic()) {
             throw sink.endpoint()
                     .at("table")
@@ -134,6 +130,7 @@ public final class ShortForm {
                     .error("the sink would write to the input of "
                             + source.writer().place() + ": " + remedy);
         });
+        type.hideTargets(sink.config(), source.draft());
         Endpoint origin = source.source().endpoint();
         if (!written.isEmpty() && own.containsAll(written) && !origin.config().containsKey("transforms")) {
             Expressions.columns(endpoint).forEach((column, place) -> {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the name of a table that a topic can't spell from the source to the sink. The header's text is {@code
- * table:SPELLING:NAME}: the table's part of the topic's name, and its own name in URL encoding. It counts only while the
+ * table:SPELLING:NAME}: the table's part of the topic's name with underscores for all signs, and its own name in URL encoding. It counts only while the
  * record's topic is that spelling, since jobs and transforms keep the headers of records that they send elsewhere.
  */
 public final class TableHeader {
@@ -22,17 +22,17 @@ public final class TableHeader {
     /** Keeps header converters from reading the text as a value of another type. */
     private static final String PREFIX = "table:";
 
-    private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9_]+");
+    private static final Pattern SIGN = Pattern.compile("[^a-zA-Z0-9]");
 
     private TableHeader() {}
 
     /** Returns the header for a table; null if its topic says the same. */
     public static @Nullable Header header(String table, String spelling) {
-        if (table.equals(spelling) && PLAIN.matcher(table).matches()) {
+        if (table.equals(plain(spelling))) {
             return null;
         }
         return new ConnectHeaders()
-                .addString(HEADER, PREFIX + spelling + ":" + URLEncoder.encode(table, UTF_8))
+                .addString(HEADER, PREFIX + plain(spelling) + ":" + URLEncoder.encode(table, UTF_8))
                 .lastWithName(HEADER);
     }
 
@@ -45,7 +45,12 @@ public final class TableHeader {
         String text = header.value() instanceof byte[] bytes
                 ? new String(bytes, UTF_8)
                 : header.value().toString();
-        String start = PREFIX + record.topic() + ":";
+        String start = PREFIX + plain(record.topic()) + ":";
         return text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
+    }
+
+    /** Returns a name with an underscore for each character but a to z, A to Z and digits. */
+    public static String plain(String name) {
+        return SIGN.matcher(name).replaceAll("_");
     }
 }

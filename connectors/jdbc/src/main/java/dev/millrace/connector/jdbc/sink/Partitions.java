@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
+import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import java.sql.SQLException;
@@ -64,7 +65,7 @@ final class Partitions {
             Map<TopicPartition, RecordDigest> digests = new HashMap<>();
             for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
                 for (SinkRecord record : batch) {
-                    if (record.key() == null) {
+                    if (!rules.isIdempotent(record)) {
                         digests.merge(Progress.partition(record), RecordDigest.of(record), RecordDigest::plus);
                     }
                 }
@@ -89,6 +90,7 @@ final class Partitions {
     private final @Nullable Restarts restarts;
     private final Progress progress;
     private final WaitingRows waiting;
+    private final RowRules rules;
     private final boolean digestsRecords;
 
     /** The marks of the connector's other tasks, as last read. */
@@ -106,7 +108,8 @@ final class Partitions {
                         progress,
                         record -> tables.isEmpty(config.rowRules().tables().of(record)));
         this.waiting = waiting;
-        this.digestsRecords = config.rowRules().primaryKey().mode() == PrimaryKey.Mode.AUTO;
+        this.rules = config.rowRules();
+        this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
     }
 
     /** Returns the offsets to read from, for the partitions that have one in the database. */

@@ -40,7 +40,7 @@ final class Restarts {
             if (!isComplete() && record.originalKafkaOffset() >= position.next()) {
                 read = read.plus(RecordDigest.of(record));
                 position = Mark.after(record);
-                if (record.key() != null || (isComplete() && !read.equals(expected))) {
+                if (config.rowRules().isIdempotent(record) || (isComplete() && !read.equals(expected))) {
                     throw refusal(stale);
                 }
             }

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.values.NearestName;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
 
 /** Validates settings, and compares those of the mode {@code auto} with the database. Other modes need no connection. */
 public final class DatabaseCheck {
@@ -38,12 +40,14 @@ public final class DatabaseCheck {
         Map<String, String> impatient = new HashMap<>(settings);
         impatient.put(ConnectionConfig.ATTEMPTS, "1");
         SourceConfig config = new SourceConfig(impatient);
-        if (config.mode != SourceConfig.Mode.AUTO || config.query != null) {
+        if (config.mode != SourceConfig.Mode.AUTO) {
             return;
         }
-        try (Database database = Database.connect(config.connection)) {
+        impatient.computeIfPresent(
+                ConnectionConfig.URL, (name, url) -> config.connection.dialect().withoutCreation(url.strip()));
+        try (Database database = Database.connect(new SourceConfig(impatient).connection)) {
             try {
-                new DatabaseCheck(config, config.relationsOf(database)).checkTables();
+                new DatabaseCheck(config, config.relationsOf(database)).check();
             } catch (JdbiException e) {
                 throw database.failed("the database can't be read: ", e);
             }
@@ -53,6 +57,18 @@ public final class DatabaseCheck {
         }
     }
 
+    private void check() {
+        if (config.query == null) {
+            checkTables();
+        } else {
+            checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
+        }
+    }
+
+    private ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
+        return new ScanPlanner(config, relations.session().dialect(), table, relation);
+    }
+
     private void checkTables() {
         Map<QualifiedName, String> all = config.listTables(relations);
         config.tables.requireMatches(all);
@@ -60,19 +76,19 @@ public final class DatabaseCheck {
         if (selected.isEmpty() && config.readsOnce()) {
             throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
         }
-        config.topics.of(selected);
+        config.topics.of(selected, config.tables);
         if (!selected.isEmpty() && (config.isIncremental() || !keyFields().isEmpty())) {
-            checkColumns(selected);
+            checkColumns(selected.stream()
+                    .map(table -> planner(table, relations.ofTable(table.name())))
+                    .toList());
         }
     }
 
-    private void checkColumns(List<QualifiedName> tables) {
+    private void checkColumns(List<ScanPlanner> planners) {
         Set<String> columns = new TreeSet<>();
         Set<Following> following = EnumSet.noneOf(Following.class);
         boolean hasKeyFields = false;
-        for (QualifiedName table : tables) {
-            var planner =
-                    new ScanPlanner(config, relations.session().dialect(), table, relations.ofTable(table.name()));
+        for (ScanPlanner planner : planners) {
             planner.plan(Instant.EPOCH);
             planner.relation().columns().stream().map(ResultColumn::name).forEach(columns::add);
             following.add(planner.following());

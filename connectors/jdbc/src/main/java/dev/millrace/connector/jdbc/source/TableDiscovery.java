@@ -108,7 +108,7 @@ final class TableDiscovery {
 
     private void refreshTables() {
         List<QualifiedName> selected = select();
-        Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected);
+        Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected, config.tables);
         for (QualifiedName table : List.copyOf(sources.keySet())) {
             if (!topicsOfTables.containsKey(table)) {
                 warn(

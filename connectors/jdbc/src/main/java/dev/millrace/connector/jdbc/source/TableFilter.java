@@ -7,6 +7,7 @@ import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -50,8 +51,7 @@ final class TableFilter {
 
     private static List<Pattern> patterns(AbstractConfig settings, String names, String expressions) {
         return Stream.concat(
-                        settings.getList(names).stream()
-                                .map(name -> pattern(names, Pattern.quote(name.replaceAll("[\"`]", "")))),
+                        settings.getList(names).stream().map(name -> pattern(names, Pattern.quote(unquoted(name)))),
                         settings.getList(expressions).stream().map(expression -> pattern(expressions, expression)))
                 .toList();
     }
@@ -59,7 +59,7 @@ final class TableFilter {
     private static Pattern wildcard(String pattern) {
         return pattern(
                 SourceSettings.PATTERNS,
-                Stream.of(pattern.replaceAll("[\"`]", "").split("\\*", -1))
+                Stream.of(unquoted(pattern).split("\\*", -1))
                         .map(Pattern::quote)
                         .collect(Collectors.joining(".*")));
     }
@@ -97,13 +97,29 @@ final class TableFilter {
     }
 
     private boolean selects(QualifiedName table, String type) {
-        boolean isNamed = isByName()
-                || IntStream.range(0, patterns.size())
-                        .anyMatch(i -> !patterns.get(i).contains("*") && table.matches(included.get(i)));
+        boolean isNamed = isByName() || namingPattern(table).isPresent();
         return (isNamed ? ALL_TYPES : types).contains(type)
                 && (included.isEmpty() || included.stream().anyMatch(table::matches))
                 && excluded.stream().noneMatch(table::matches)
                 && (isNamed || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+    }
+
+    private Optional<String> namingPattern(QualifiedName table) {
+        return IntStream.range(0, patterns.size())
+                .filter(i -> !patterns.get(i).contains("*") && table.matches(included.get(i)))
+                .mapToObj(patterns::get)
+                .findFirst();
+    }
+
+    /** Returns a table's name as {@code table.patterns} spells it, so that the settings alone tell its topic. */
+    String nameOf(QualifiedName table) {
+        return namingPattern(table)
+                .map(name -> unquoted(name.substring(name.lastIndexOf('.') + 1)))
+                .orElse(table.name().table());
+    }
+
+    private static String unquoted(String name) {
+        return name.replaceAll("[\"`]", "");
     }
 
     /** Returns the tables that the settings could name. */

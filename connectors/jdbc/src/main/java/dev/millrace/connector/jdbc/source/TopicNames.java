@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.HashMap;
@@ -52,15 +51,15 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
      *
      * @throws SettingException for tables that would share a topic, unless the format names one topic for many tables
      */
-    Map<QualifiedName, Topic> of(List<QualifiedName> tables) {
-        Map<String, Long> uses =
-                tables.stream().collect(Collectors.groupingBy(table -> spelling(table.name()), Collectors.counting()));
+    Map<QualifiedName, Topic> of(List<QualifiedName> tables, TableFilter filter) {
+        Map<String, Long> uses = tables.stream()
+                .collect(Collectors.groupingBy(table -> folded(spelling(table, filter)), Collectors.counting()));
         Map<QualifiedName, Topic> topics = new HashMap<>();
         Map<String, QualifiedName> owners = new HashMap<>();
         for (QualifiedName table : tables) {
             String name = table.name().table();
-            String spelling = spelling(table.name());
-            if (keepsNames && uses.getOrDefault(spelling, 0L) > 1 && !spelling.equals(name)) {
+            String spelling = spelling(table, filter);
+            if (keepsNames && uses.getOrDefault(folded(spelling), 0L) > 1 && !name.equals(TableHeader.plain(name))) {
                 spelling += "-" + Integer.toHexString(name.hashCode());
             }
             QualifiedName other = owners.put(spelling, table);
@@ -78,9 +77,14 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
         return topics;
     }
 
-    private String spelling(TableName table) {
-        String schema = table.parts().size() > 1 ? table.parts().get(0) : "main";
-        return ILLEGAL.matcher(format.replace(SCHEMA, schema).replace(TABLE, table.table()))
+    private static String folded(String spelling) {
+        return TableHeader.plain(spelling).toLowerCase(Locale.ROOT);
+    }
+
+    private String spelling(QualifiedName table, TableFilter filter) {
+        List<String> parts = table.name().parts();
+        String schema = parts.size() > 1 ? parts.get(0) : "main";
+        return ILLEGAL.matcher(format.replace(SCHEMA, schema).replace(TABLE, filter.nameOf(table)))
                 .replaceAll("_");
     }
 

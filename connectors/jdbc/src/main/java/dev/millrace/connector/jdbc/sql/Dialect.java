@@ -105,6 +105,11 @@ public interface Dialect {
         return null;
     }
 
+    /** Returns a URL with which a missing embedded database is an error, and is not created. */
+    default String withoutCreation(String url) {
+        return url;
+    }
+
     /** Returns the URL without the part that may contain a password. */
     String shown(String url);
 

@@ -91,6 +91,11 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
+    public String withoutCreation(String url) {
+        return url.matches("(?is)jdbc:h2:mem:.*|.*;IFEXISTS=.*") ? url : url.replaceFirst(";?$", ";IFEXISTS=TRUE");
+    }
+
+    @Override
     public String shown(String url) {
         return Printable.line(H2Url.of(url).database());
     }

@@ -33,6 +33,12 @@ public final class SqliteDialect implements Dialect {
                 .access(Map.of("busy_timeout", LOCK_TIMEOUT_MS, "transaction_mode", "IMMEDIATE"));
     }
 
+    /** The mode 2 is SQLITE_OPEN_READWRITE. */
+    @Override
+    public String withoutCreation(String url) {
+        return url.contains("mode=") ? url : url + (url.contains("?") ? "&" : "?") + "open_mode=2";
+    }
+
     @Override
     public String shown(String url) {
         return Printable.line(UrlSettings.of(url, true).database());

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.plan.shortform.type;
 
 import dev.millrace.pipeline.declaration.Place;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,11 +55,20 @@ final class DatabaseUrl {
 
     /** Returns whether two connectors have the same database and default schema, whatever their logins are. */
     static boolean isSame(Map<String, String> one, Map<String, String> other) {
-        return store(one.getOrDefault(SETTING, "")).equals(store(other.getOrDefault(SETTING, "")));
+        return isSameDatabase(one, other) && schema(one).equals(schema(other));
     }
 
-    private static List<String> store(String url) {
-        Matcher schema = SCHEMA.matcher(url);
-        return List.of(url.split("[?;]", 2)[0].replace(":file:", ":"), schema.find() ? schema.group(1) : "");
+    static boolean isSameDatabase(Map<String, String> one, Map<String, String> other) {
+        return database(one).equals(database(other));
+    }
+
+    private static String database(Map<String, String> config) {
+        return config.getOrDefault(SETTING, "").split("[?;]", 2)[0].replace(":file:", ":");
+    }
+
+    /** Returns the default schema that a connector's URL names; empty without one. */
+    static String schema(Map<String, String> config) {
+        Matcher schema = SCHEMA.matcher(config.getOrDefault(SETTING, ""));
+        return schema.find() ? schema.group(1) : "";
     }
 }

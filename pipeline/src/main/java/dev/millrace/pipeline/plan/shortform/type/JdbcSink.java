@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform.type;
 
 import dev.millrace.pipeline.declaration.Sink;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,11 +36,38 @@ final class JdbcSink implements SinkType {
         }
         draft.set("auto.create", "true");
         draft.set("auto.evolve", "true");
+        draft.set("auto.evolve.required", "true");
         draft.set("replace.null.with.default", "false");
-        if (!input.keyless()) {
+        String keys =
+                sink.endpoint().config().getOrDefault("pk.mode", "auto").strip().toLowerCase(Locale.ROOT);
+        draft.set("pk.mode", keys);
+        if (!keys.equals("none")) {
             draft.set("insert.mode", "upsert");
-            draft.set("pk.mode", "record_key");
+        }
+        if (keys.equals("auto") || keys.equals("record_key")) {
             draft.set("delete.enabled", "true");
+        }
+        draft.set("exactly.once.offset.reset", "earliest");
+        if (!input.topics().stream().allMatch(Topics::isOne)) {
+            // With the default, each new topic would make the sink close all partitions, and fetch each again.
+            draft.set(
+                    "consumer.override.partition.assignment.strategy",
+                    "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
+        }
+    }
+
+    @Override
+    public void hideTargets(Map<String, String> sink, Draft source) {
+        if (!(Types.ofSource(source.config()) instanceof JdbcSource)
+                || !DatabaseUrl.isSameDatabase(sink, source.config())
+                || JdbcSource.isQuery(source.config())) {
+            return;
+        }
+        String format = sink.getOrDefault(TABLE, TOPIC);
+        String schema =
+                DatabaseUrl.isSame(sink, source.config()) || format.contains(".") ? "" : DatabaseUrl.schema(sink);
+        if (!schema.isEmpty() || !format.equals(TOPIC)) {
+            JdbcSource.exclude((schema.isEmpty() ? "" : schema + ".") + format.replace(TOPIC, "*"), source);
         }
     }
 

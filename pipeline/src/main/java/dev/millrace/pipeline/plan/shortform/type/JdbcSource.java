@@ -6,14 +6,18 @@ import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Source;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /** Tables of a database, each as a topic, with its primary key and exact values. */
 final class JdbcSource implements SourceType {
 
     private static final String NAMES = "table.whitelist";
-    private static final String PATTERNS = "table.include.list";
+    private static final String PATTERNS = "table.patterns";
+    private static final String EXPRESSIONS = "table.include.list";
+    private static final String EXCLUDED = "table.exclude.list";
     private static final String PREFIX = "topic.prefix";
     private static final String TOPIC_FORMAT = "topic.name.format";
     private static final String WITH_SCHEMA = "${schema}.${table}";
@@ -40,37 +44,48 @@ final class JdbcSource implements SourceType {
         DatabaseUrl.set(draft);
         boolean isQuery = isQuery(endpoint.config());
         draft.set(PREFIX, isQuery ? source.topicName() : source.topicPrefix(), endpoint.at("topic"));
-        selectTables(source, draft);
-        if (source.cursor() != null) {
-            draft.set("mode", "timestamp", endpoint.at("cursor"));
-            draft.set("timestamp.column.name", source.cursor(), endpoint.at("cursor"));
-        } else {
-            draft.set("mode", source.follows() ? "incrementing" : "bulk", endpoint.at("follow"));
+        if (!isQuery || !source.tables().isEmpty()) {
+            selectTables(source, draft);
+        }
+        draft.set("mode", "auto");
+        // A missing cursor is a mistake at the line of follow.
+        if (source.cursor() != null || source.follows()) {
+            draft.set(
+                    "cursor.column.name",
+                    Objects.requireNonNullElse(source.cursor(), ""),
+                    endpoint.at(source.cursor() == null ? "follow" : "cursor"));
         }
         draft.set(POLL_INTERVAL, source.follows() ? "1000" : "-1", endpoint.at("follow"));
         if (!isQuery || !source.key().isEmpty()) {
-            draft.set("pk.mode", "record_key", endpoint.at("key"));
+
             // The rows of a query without a key have no position at which a task could continue.
             draft.set("exactly.once.support", "required");
         }
+        draft.set("pk.mode", "auto", endpoint.at("key"));
         source.key().forEach(column -> draft.add("pk.fields", column, endpoint.at("key")));
-        draft.set("timestamp.granularity", "exact");
+        draft.set("timestamp.granularity", "exact_local");
     }
 
     private static void selectTables(Source source, Draft draft) {
         Place place = source.endpoint().at("tables");
         List<String> tables = source.tables();
-        if (tables.stream().anyMatch(table -> table.contains("*") || table.contains(","))) {
-            tables.forEach(table -> draft.add(PATTERNS, Topics.glob(table), place));
-            return;
-        }
+        String schema = DatabaseUrl.schema(draft.config());
+        String qualifier = schema.isEmpty() || schema.contains(",") ? "" : schema + ".";
         for (int i = 0; i < tables.size(); i++) {
-            draft.add(NAMES, tables.get(i), place.child(Integer.toString(i)));
+            String table = tables.get(i).replace(',', '*'); // A comma would end the item of a list setting.
+            draft.add(PATTERNS, table.contains(".") ? table : qualifier + table, place.child(Integer.toString(i)));
         }
-        if (tables.stream().map(JdbcSource::withoutSchema).distinct().count()
-                < tables.stream().distinct().count()) {
+        if (tables.isEmpty()
+                && !qualifier.isEmpty()
+                && Stream.of(NAMES, EXPRESSIONS, "schema.pattern").noneMatch(draft::isGiven)) {
+            draft.add(PATTERNS, qualifier + "*", source.endpoint().at("url"));
+        }
+        List<String> names =
+                tables.stream().filter(table -> !table.contains("*")).distinct().toList();
+        if (names.stream().map(JdbcSource::withoutSchema).distinct().count() < names.size()) {
             draft.set(TOPIC_FORMAT, WITH_SCHEMA, place);
         }
+        draft.set("table.name.header", "true", place);
     }
 
     @Override
@@ -79,12 +94,17 @@ final class JdbcSource implements SourceType {
         if (isQuery(config)) {
             return List.of(Topics.one(prefix));
         }
-        List<String> tables = ConnectorDefinition.list(config.get(NAMES));
-        if (!tables.isEmpty() && !config.containsKey(TOPIC_FORMAT)) {
-            return tables.stream()
-                    .map(table -> Topics.table(prefix, withoutSchema(table)))
-                    .distinct()
-                    .toList();
+        List<String> tables = ConnectorDefinition.list(config.getOrDefault(PATTERNS, config.get(NAMES)));
+        List<Topics> named = tables.stream()
+                .map(table -> Topics.table(prefix, withoutSchema(table)))
+                .distinct()
+                .toList();
+        // The connector tells tables apart whose topics would be the same.
+        boolean areKnown = tables.stream().noneMatch(table -> table.contains("*"))
+                && (!config.containsKey(PATTERNS) || named.size() == tables.size())
+                && !config.containsKey(TOPIC_FORMAT);
+        if (areKnown && !named.isEmpty()) {
+            return named;
         }
         return prefix.isEmpty() ? List.of() : List.of(Topics.tables(prefix));
     }
@@ -102,9 +122,19 @@ final class JdbcSource implements SourceType {
     /** Returns whether a config selects a table by its name or by a pattern. */
     static boolean selects(Map<String, String> config, String table) {
         // Without a schema, a name means that of the URL, where a sink's table without one is too.
+        String schema = DatabaseUrl.schema(config).isEmpty() ? "public" : DatabaseUrl.schema(config);
         return ConnectorDefinition.list(config.get(NAMES)).stream()
-                        .anyMatch(name -> name.equalsIgnoreCase(table) || name.equalsIgnoreCase("public." + table))
-                || ConnectorDefinition.list(config.get(PATTERNS)).stream().anyMatch(pattern -> matches(pattern, table));
+                        .anyMatch(name -> name.equalsIgnoreCase(table) || name.equalsIgnoreCase(schema + "." + table))
+                || Stream.concat(
+                                ConnectorDefinition.list(config.get(EXPRESSIONS)).stream(),
+                                ConnectorDefinition.list(config.get(PATTERNS)).stream()
+                                        .map(Topics::glob))
+                        .anyMatch(pattern -> matches(pattern, table) || matches(pattern, schema + "." + table));
+    }
+
+    /** Leaves out the tables that match a pattern with {@code *}. */
+    static void exclude(String pattern, Draft draft) {
+        draft.add(EXCLUDED, Topics.glob(pattern), draft.endpoint().place());
     }
 
     private static boolean matches(String pattern, String table) {
@@ -115,7 +145,7 @@ final class JdbcSource implements SourceType {
         }
     }
 
-    private static boolean isQuery(Map<String, String> config) {
+    static boolean isQuery(Map<String, String> config) {
         return config.containsKey("query") || config.containsKey("query.masked");
     }
 

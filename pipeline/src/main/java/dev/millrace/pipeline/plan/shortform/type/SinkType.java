@@ -14,7 +14,7 @@ public interface SinkType {
      *
      * @param finite whether the pipeline ends
      */
-    record Input(List<Topics> topics, boolean finite, boolean keyless) {
+    record Input(List<Topics> topics, boolean finite) {
 
         public boolean isOneTopic() {
             return topics.size() == 1 && topics.get(0).isOne();
@@ -45,6 +45,9 @@ public interface SinkType {
     default boolean isOneFile(Sink sink) {
         return false;
     }
+
+    /** Keeps a source from finding the targets of a sink with this config among its input, where the type can. */
+    default void hideTargets(Map<String, String> sink, Draft source) {}
 
     /**
      * Returns the remedy if the sink would write to the input of a source.

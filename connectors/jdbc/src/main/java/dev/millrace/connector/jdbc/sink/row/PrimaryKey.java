@@ -17,7 +17,7 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         KAFKA,
         RECORD_KEY,
         RECORD_VALUE,
-        /** The record's key, if it has one. */
+        /** The record's key; without one, the named fields of the value, if any. */
         AUTO
     }
 
@@ -42,6 +42,6 @@ public record PrimaryKey(Mode mode, List<String> fields) {
 
     /** Returns whether a record is written without a key. */
     boolean isAbsentFrom(SinkRecord record) {
-        return mode == Mode.NONE || (mode == Mode.AUTO && record.key() == null);
+        return mode == Mode.NONE || (mode == Mode.AUTO && record.key() == null && fields.isEmpty());
     }
 }

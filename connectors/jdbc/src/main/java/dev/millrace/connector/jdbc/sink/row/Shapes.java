@@ -59,7 +59,7 @@ final class Shapes {
         if (record.value() == null && !rules.deletes()) {
             throw new RowException("the record has no value; with delete.enabled=true that deletes its row");
         }
-        if (record.value() == null && rules.primaryKey().isAbsentFrom(record)) {
+        if (record.value() == null && record.key() == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
             throw new RowException("the record has neither a key nor a value");
         }
         TableName table = rules.tables().of(record);
@@ -99,7 +99,7 @@ final class Shapes {
                         asKey(typed(names.get(1), Schema.INT32_SCHEMA, SinkRecord::originalKafkaPartition)),
                         asKey(typed(names.get(2), Schema.INT64_SCHEMA, SinkRecord::originalKafkaOffset)));
             case RECORD_KEY -> recordKey(record, table, value);
-            case AUTO -> record.key() == null ? List.of() : recordKey(record, table, value);
+            case AUTO -> record.key() == null ? chosen(value, names, "value") : recordKey(record, table, value);
             case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(table, value.keySet()) : names, "value");
         };
     }
