@@ -20,6 +20,9 @@ public abstract class AbstractJobConnector extends Connector {
     /** The job's consumer group, which also names the folder of its state. */
     public static final String APPLICATION_ID = CONFIG_PREFIX + "application.id";
 
+    /** The sources and jobs that write the job's input. Only a job with this setting catches up: after those, and after its own work. */
+    public static final String INPUT_FROM = "job.input.from";
+
     private Map<String, String> config = Map.of();
 
     @Override

@@ -19,6 +19,14 @@ public abstract class AbstractJobTask implements Task {
      */
     public abstract boolean setPaused(boolean paused);
 
+    /**
+     * Completes the work on the present input, without waiting for that. Called again and again once the connectors in {@link
+     * AbstractJobConnector#INPUT_FROM} have caught up.
+     *
+     * @return whether all instances have committed all results
+     */
+    public abstract boolean drain();
+
     /** Throws the error that has ended the instance, if there is one. */
     public abstract void requireNoFailure();
 

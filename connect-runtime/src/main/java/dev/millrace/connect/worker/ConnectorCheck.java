@@ -28,34 +28,23 @@ public final class ConnectorCheck {
     private ConnectorCheck() {}
 
     /**
-     * Validates configs.
+     * Returns the problems of configs, without the notice of stand-ins, which a started connector has.
      *
      * @param worker the settings of the worker that will run them
      * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
-     * @return the warnings about ignored settings, without the notice of stand-ins, which a started connector has
-     * @throws RequestRefusedException (400) for the first invalid connector, with all its errors in one line
      */
-    public static List<Problem> requireValid(
+    public static List<Problem> beforeRun(
             WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
-        List<Problem> warnings = new ArrayList<>();
+        List<Problem> found = new ArrayList<>();
         withValidator(
                 worker,
                 plugins,
-                validator -> connectors.forEach((name, config) -> {
-                    List<Problem> problems = problems(name, () -> validator.validate(config));
-                    List<String> errors = problems.stream()
-                            .filter(problem -> problem.judged(true).blocks())
-                            .map(Problem::message)
-                            .toList();
-                    if (!errors.isEmpty()) {
-                        throw RequestRefusedException.badRequest(
-                                "connector " + name + ": " + String.join("; ", errors));
-                    }
-                    warnings.addAll(problems);
-                }));
-        warnings.removeIf(warning -> warning.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
-        return warnings;
+                validator -> connectors.forEach(
+                        (name, config) -> found.addAll(problems(name, () -> validator.validate(config)))));
+        found.removeIf(problem ->
+                !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
+        return found;
     }
 
     /**

@@ -4,22 +4,33 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.job.JobCatchUp;
 import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.job.WorkerJobContext;
 import dev.millrace.connect.worker.job.WorkerJobTask;
+import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the instances of jobs, on their tasks' threads.
  *
  * @param code returns the local files for digests
  */
-record JobFactory(WorkerConfig config, Clients clients, JobState state, Function<List<String>, List<Path>> code) {
+record JobFactory(
+        WorkerConfig config,
+        Clients clients,
+        JobState state,
+        Function<List<String>, List<Path>> code,
+        StartOrder order,
+        Admin admin) {
 
     /** @param held receives the resources to close after the task */
     WorkerTask start(
@@ -49,6 +60,18 @@ record JobFactory(WorkerConfig config, Clients clients, JobState state, Function
             throw e;
         }
         thread.onJobStarted(task);
-        return new WorkerJobTask(task, paused);
+        return new WorkerJobTask(task, paused, catchUp(task, taskConfig, thread));
+    }
+
+    private @Nullable JobCatchUp catchUp(AbstractJobTask task, Map<String, String> taskConfig, TaskThread thread) {
+        if (!taskConfig.containsKey(AbstractJobConnector.INPUT_FROM)) {
+            return null;
+        }
+        List<String> writers = ConnectorDefinition.list(taskConfig.get(AbstractJobConnector.INPUT_FROM));
+        return new JobCatchUp(
+                task,
+                () -> !order.behind(writers).isEmpty(),
+                () -> Futures.get(admin.listTopics().names(), "list topics"),
+                thread.counters().catchUp());
     }
 }

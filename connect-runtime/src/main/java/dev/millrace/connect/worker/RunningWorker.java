@@ -119,7 +119,7 @@ public final class RunningWorker implements AutoCloseable {
         var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         this.jobState = new JobState(config.jobs(), this::restingJobs, clock);
-        var jobs = new JobFactory(config, clients, jobState, digests -> code().resolve(digests));
+        var jobs = new JobFactory(config, clients, jobState, digests -> code().resolve(digests), startOrder(), admin);
         TaskFactory parts =
                 new TaskFactory(config, plugins, leases, clients, admin, storage, committer, metrics, jobs, clock);
         this.group = config.group().enabled()

@@ -6,10 +6,12 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.kafka.KafkaJob;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +106,8 @@ final class JobClasses {
     }
 
     private Optional<String> nearest(String name) throws IOException {
-        List<String> jobs = jobs();
+        List<String> found = jobs();
+        Collection<String> jobs = found.isEmpty() ? classNames() : found;
         return jobs.stream()
                 .filter(job -> ("." + job.replace('$', '.')).endsWith("." + name))
                 .findFirst()
@@ -163,6 +166,8 @@ final class JobClasses {
     private Optional<ClassHeader> header(String name) throws IOException {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + SUFFIX)) {
             return file == null ? Optional.empty() : Optional.of(ClassHeader.read(new BufferedInputStream(file)));
+        } catch (EOFException e) {
+            return Optional.empty(); // A damaged class file is no job.
         }
     }
 }

@@ -54,6 +54,14 @@ public record DeclaredConnector(
         }
     }
 
+    /** Returns this connector with those of the settings that it lacks. */
+    public DeclaredConnector withDefaults(Map<String, String> settings) {
+        Map<String, String> complete = new LinkedHashMap<>(config);
+        settings.forEach(complete::putIfAbsent);
+        return new DeclaredConnector(
+                name, label, Collections.unmodifiableMap(complete), initialState, file, line, lines, keys);
+    }
+
     /** Returns the line of a setting, or that of the connector when the file lacks the setting. */
     public int lineOf(String setting) {
         return lines.getOrDefault(setting, line);

@@ -17,4 +17,11 @@ public record JobTopics(
         Set<String> outputs,
         Set<String> tables,
         Set<String> global,
-        boolean mergedByTime) {}
+        boolean mergedByTime) {
+
+    public boolean reads(String topic) {
+        return inputs.contains(topic)
+                || inputPatterns.stream()
+                        .anyMatch(pattern -> pattern.matcher(topic).matches());
+    }
+}

@@ -6,6 +6,7 @@ import static dev.millrace.connect.job.AbstractJobConnector.CONFIG_PREFIX;
 import static dev.millrace.connect.job.AbstractJobConnector.SETTINGS_PREFIX;
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -44,6 +45,7 @@ public record JobConfig(
 
     public static final String NAME = "job.name";
     public static final String CLASS = "job.class";
+    public static final String INPUT_FINITE = "job.input.finite";
     public static final String THREAD_REPLACEMENTS_MAX = "job.thread.replacements.max";
 
     /** A job notices a request to commit or to stop only between two polls. */
@@ -66,9 +68,11 @@ public record JobConfig(
     /** Returns the config of a pipeline's job, whose class and code are known. */
     public static JobConfig of(Pipeline pipeline, String name, String className, List<String> code) {
         Pipeline.Job job = requireNonNull(pipeline.jobs().get(name), name);
-        String connector = pipeline.name() + "-" + name;
+        String id = pipeline.name() + "-" + name;
+        // A connector of the pipeline may have that name.
+        String connector = pipeline.connectors().containsKey(id) ? id + ".job" : id;
         Map<String, String> config = new LinkedHashMap<>(job.config());
-        config.putIfAbsent(StreamsConfig.APPLICATION_ID_CONFIG, connector);
+        config.putIfAbsent(StreamsConfig.APPLICATION_ID_CONFIG, id);
         if (pipeline.format() != Format.UNSET) {
             config.putIfAbsent(StreamsConfig.FORMAT_CONFIG, pipeline.format().text());
         }
@@ -93,6 +97,11 @@ public record JobConfig(
                 ConnectorDefinition.withPrefix(SETTINGS_PREFIX, connector),
                 ConnectorDefinition.withPrefix(CONFIG_PREFIX, connector),
                 (Integer) requireNonNull(parsed.get(THREAD_REPLACEMENTS_MAX)));
+    }
+
+    /** Returns whether the input of a job's connector ends. */
+    static boolean hasFiniteInput(Map<String, String> connector) {
+        return Boolean.TRUE.equals(definition().parse(connector).get(INPUT_FINITE));
     }
 
     /** Returns whether a connector's config is that of a job. */
@@ -137,6 +146,18 @@ public record JobConfig(
                         },
                         Importance.HIGH,
                         "Names the job's consumer group, its internal topics and its local state.")
+                .define(
+                        AbstractJobConnector.INPUT_FROM,
+                        ConfigDef.Type.LIST,
+                        null,
+                        Importance.LOW,
+                        "The sources and jobs that write the input. The job catches up after them.")
+                .define(
+                        INPUT_FINITE,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether the input has ended when its writers have caught up.")
                 .define(
                         THREAD_REPLACEMENTS_MAX,
                         ConfigDef.Type.INT,

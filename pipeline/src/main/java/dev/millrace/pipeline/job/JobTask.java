@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ public final class JobTask extends AbstractJobTask {
     private @Nullable JobTaskContext context;
     private @Nullable URLClassLoader classes;
     private boolean paused;
+    private boolean finite;
+    private @Nullable CompletableFuture<Void> endOfInput;
 
     private volatile @Nullable BuiltJob job;
     private volatile @Nullable JobMeter meter;
@@ -59,6 +62,10 @@ public final class JobTask extends AbstractJobTask {
                         MemoryBudget.class,
                         bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory())));
             }
+            finite = JobConfig.hasFiniteInput(taskConfig);
+            if (finite) {
+                application.expectEndOfInput();
+            }
             application.setPaused(paused);
             if (!abandoned) {
                 application.start();
@@ -84,6 +91,21 @@ public final class JobTask extends AbstractJobTask {
             requestCommit();
         }
         return wanted && application().threads().stream().noneMatch(StreamThread::owesCommit);
+    }
+
+    @Override
+    public boolean drain() {
+        if (finite && requireNonNull(job).inspection().holdsResults()) {
+            if (endOfInput == null) {
+                endOfInput = application().endInput();
+            }
+            return endOfInput.isDone() && !endOfInput.isCompletedExceptionally();
+        }
+        if (figures().busy()) {
+            return false; // Asking the brokers costs a client.
+        }
+        requestCommit();
+        return application().drained();
     }
 
     @Override

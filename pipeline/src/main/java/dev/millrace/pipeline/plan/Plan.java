@@ -1,13 +1,21 @@
 package dev.millrace.pipeline.plan;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.job.JobConfig;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +25,24 @@ import org.jspecify.annotations.Nullable;
  * @param declaration without the short form
  * @param jobs the planned jobs, by their names in the file
  */
-public record Plan(Declaration declaration, Map<String, PlannedJob> jobs) {
-    /** Returns the connectors, and then the jobs as connectors. */
+public record Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
+
+    /** Returns the connectors and jobs, with the settings of their {@link Order}. */
     public List<DeclaredConnector> connectors() {
+        Pipeline pipeline = declaration.pipeline();
+        if (pipeline == null || jobs.isEmpty()) {
+            return declaration.connectors();
+        }
+        Set<String> delaying = jobs.values().stream()
+                .filter(job ->
+                        job.inspection().holdsResults() || job.inspection().hasBackfills())
+                .map(job -> job.config().connector())
+                .collect(Collectors.toSet());
+        Map<String, Map<String, String>> order = Order.of(graph().parts(), delaying, input);
         return Stream.concat(
                         declaration.connectors().stream(),
-                        jobs.values().stream().map(PlannedJob::connector))
+                        jobs.values().stream().map(job -> job.connector(pipeline.places())))
+                .map(connector -> connector.withDefaults(order.getOrDefault(connector.name(), Map.of())))
                 .toList();
     }
 
@@ -31,6 +51,43 @@ public record Plan(Declaration declaration, Map<String, PlannedJob> jobs) {
         Map<String, Map<String, String>> configs = new LinkedHashMap<>();
         connectors().forEach(connector -> configs.put(connector.name(), connector.config()));
         return configs;
+    }
+
+    /** Returns the jars of the jobs, each once. */
+    public List<Artifact> artifacts() {
+        Map<String, Artifact> distinct = new LinkedHashMap<>();
+        jobs.values()
+                .forEach(job ->
+                        job.code().artifacts().forEach(artifact -> distinct.putIfAbsent(artifact.digest(), artifact)));
+        return List.copyOf(distinct.values());
+    }
+
+    /** Returns all parts of a pipeline, also the jobs that are not planned. */
+    public Graph graph() {
+        Pipeline pipeline = requireNonNull(declaration.pipeline(), "connector files have no graph");
+        List<Part> parts =
+                new ArrayList<>(declaration.connectors().stream().map(Part::of).toList());
+        for (String name : pipeline.jobs().keySet()) {
+            PlannedJob job = jobs.get(name);
+            JobConfig config = job == null ? JobConfig.of(pipeline, name, "", List.of()) : job.config();
+            parts.add(Part.ofJob(
+                    config.connector(),
+                    name,
+                    config.applicationId(),
+                    job == null ? null : job.inspection().topics()));
+        }
+        return new Graph(pipeline.name(), List.copyOf(parts), pipeline.errors());
+    }
+
+    /**
+     * Returns this plan for the worker of a run.
+     *
+     * @param untilDone whether the run ends by itself
+     */
+    public Plan forRun(Input known, boolean untilDone) {
+        Map<String, PlannedJob> tuned = new LinkedHashMap<>(jobs);
+        tuned.replaceAll((name, job) -> new PlannedJob(job.config().forRun(untilDone), job.code(), job.inspection()));
+        return new Plan(declaration, tuned, known);
     }
 
     /** Returns the request that deploys this plan. */

@@ -1,11 +1,60 @@
 package dev.millrace.pipeline.plan;
 
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.code.JobCode;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Places;
+import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.job.JobInspection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLClassLoader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/**
- * A job as workers run it.
- *
- * @param connector its config, under the job's name as the label
- */
-public record PlannedJob(DeclaredConnector connector, JobTopics topics) {}
+/** A job as workers run it. */
+public record PlannedJob(JobConfig config, JobCode code, JobInspection inspection) {
+
+    /**
+     * Builds the job's topology.
+     *
+     * @throws PipelineException with the job's line
+     */
+    static PlannedJob of(Pipeline pipeline, String name, JobCode code) {
+        JobConfig config = JobConfig.of(pipeline, name, code.className(), code.digests());
+        try (URLClassLoader classes = code.loader()) {
+            return new PlannedJob(config, code, JobInspection.of(config, classes));
+        } catch (PipelineException e) {
+            throw new PipelineException(pipeline.places().at("jobs", name) + ": " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("The jars of job " + name + " can't be closed", e);
+        }
+    }
+
+    /** Returns the job's connector, with the lines of its keys. */
+    DeclaredConnector connector(Places places) {
+        String name = config.name();
+        Map<String, Integer> lines = new HashMap<>();
+        config.config()
+                .keySet()
+                .forEach(key -> lines.put(
+                        AbstractJobConnector.CONFIG_PREFIX + key, places.line(List.of("jobs", name, "config", key))));
+        config.settings()
+                .keySet()
+                .forEach(key -> lines.put(
+                        AbstractJobConnector.SETTINGS_PREFIX + key,
+                        places.line(List.of("jobs", name, "settings", key))));
+        return new DeclaredConnector(
+                config.connector(),
+                name,
+                config.toMap(),
+                TargetState.RUNNING,
+                places.file(),
+                places.line(List.of("jobs", name)),
+                lines);
+    }
+}

@@ -37,7 +37,7 @@ class ArchitectureTest {
             .whereLayer("offsets")
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("deploy")
-            .mayOnlyBeAccessedByLayers("command", "offsets")
+            .mayOnlyBeAccessedByLayers("command", "offsets", "run")
             .whereLayer("client")
             .mayOnlyBeAccessedByLayers("command", "offsets", "deploy")
             .whereLayer("access")

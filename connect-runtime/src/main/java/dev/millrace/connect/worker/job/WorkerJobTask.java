@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.job;
 
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.task.WorkerTask;
+import org.jspecify.annotations.Nullable;
 
 /** Watches an instance of a job, which works on threads of its own. */
 public final class WorkerJobTask implements WorkerTask {
@@ -9,11 +10,20 @@ public final class WorkerJobTask implements WorkerTask {
     /** The longest time until a failure of the instance fails the task. */
     private static final long CHECK_INTERVAL_MS = 100;
 
+    private static final long DRAIN_INTERVAL_MS = 20;
+
     private final AbstractJobTask task;
+    private final @Nullable JobCatchUp catchUp;
     private boolean paused;
 
-    /** @param paused whether the instance has started in a pause */
-    public WorkerJobTask(AbstractJobTask task, boolean paused) {
+    /**
+     * Creates the watch.
+     *
+     * @param paused whether the instance has started in a pause
+     * @param catchUp null for a job that does not tell when it has caught up
+     */
+    public WorkerJobTask(AbstractJobTask task, boolean paused, @Nullable JobCatchUp catchUp) {
+        this.catchUp = catchUp;
         this.task = task;
         this.paused = paused;
     }
@@ -22,7 +32,7 @@ public final class WorkerJobTask implements WorkerTask {
     public long step(long nowMs, boolean pause) {
         task.requireNoFailure();
         paused = task.setPaused(pause);
-        return CHECK_INTERVAL_MS;
+        return !pause && catchUp != null && catchUp.step() ? DRAIN_INTERVAL_MS : CHECK_INTERVAL_MS;
     }
 
     @Override

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.millrace.cli.command.Millrace;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
-import dev.millrace.cli.run.RunReport;
+import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.config.ServerConfig;
 import java.io.IOException;
 import java.io.OutputStream;

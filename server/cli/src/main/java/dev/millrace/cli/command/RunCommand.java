@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
-import dev.millrace.cli.run.RunReport;
+import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.StopHook;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
-import dev.millrace.cli.run.RunReport;
+import dev.millrace.pipeline.report.RunReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -49,9 +49,17 @@ public record Finding(
 
     /** Returns the line in the form that compilers print and editors read. */
     public String text() {
+        return text(severity + ": ", connector);
+    }
+
+    /** Returns the line as the message of an exception. */
+    public String textOfError() {
+        return text("", "connector " + connector);
+    }
+
+    private String text(String weight, String part) {
         // A message of the short form begins with the typed key, which names the part.
         boolean namesPart = connector.isEmpty() || SHORT_FORM.matcher(message).lookingAt();
-        return (file == null ? "" : file + ":" + line + ": ") + severity + ": " + (namesPart ? "" : connector + ": ")
-                + message;
+        return (file == null ? "" : file + ":" + line + ": ") + weight + (namesPart ? "" : part + ": ") + message;
     }
 }

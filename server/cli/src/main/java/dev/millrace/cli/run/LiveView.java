@@ -1,6 +1,9 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +36,14 @@ final class LiveView {
     static List<LiveView> of(PipelinePart part, Function<Map<String, String>, ClassLoader> loaders) {
         List<LiveView> views = new ArrayList<>();
         for (Pipeline.View view : part.whole().show()) {
-            for (var connector : part.connectors().entrySet()) {
-                Map<String, String> config = connector.getValue();
-                if (view.intervalMs() != null && PipelinePart.isSink(config) && view.sharesDatabaseWith(config)) {
+            for (DeclaredConnector connector : part.connectors()) {
+                Map<String, String> config = connector.config();
+                if (view.intervalMs() != null
+                        && Part.of(connector).kind() == Account.Kind.SINK
+                        && view.sharesDatabaseWith(config)) {
                     var database = new QueryView(loaders.apply(config));
                     views.add(new LiveView(
-                            view.title(), connector.getKey(), view.intervalMs(), () -> database.render(view)));
+                            view.title(), connector.label(), view.intervalMs(), () -> database.render(view)));
                     break;
                 }
             }

@@ -21,7 +21,7 @@ final class PendingServer implements AutoCloseable {
     }
 
     /**
-     * Starts the server. The caller closes it.
+     * Starts the server, with its connectors held. The caller closes it.
      *
      * @throws RuntimeException of the part that could not be created or started
      */
@@ -29,6 +29,7 @@ final class PendingServer implements AutoCloseable {
         started = true;
         try {
             MillraceServer server = assembled.join();
+            server.holdConnectors();
             server.startParts(plugins);
             return server;
         } catch (CompletionException e) {

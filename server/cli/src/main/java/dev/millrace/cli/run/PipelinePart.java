@@ -1,8 +1,18 @@
 package dev.millrace.cli.run;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.plan.Input;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.server.UserError;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,38 +20,60 @@ import java.util.TreeSet;
 /**
  * The part of a pipeline that runs in this process. Immutable.
  *
- * @param whole the complete pipeline, which decides when the run ends
- * @param connectors the connectors that run here, by name
- * @param jobs the jobs that run here, by name
+ * @param plan the complete pipeline, which decides when the run ends
+ * @param only the names in the file of the connectors and jobs that run here; empty for all
  */
-record PipelinePart(Pipeline whole, Map<String, Map<String, String>> connectors, Map<String, Pipeline.Job> jobs) {
+record PipelinePart(Plan plan, Set<String> only) {
 
     /**
-     * Selects a part.
+     * Plans a part.
      *
-     * @param only names of connectors and jobs; empty for all
      * @throws UserError for a name that the pipeline does not have
      */
     static PipelinePart of(Pipeline whole, Set<String> only) {
-        if (only.isEmpty()) {
-            return new PipelinePart(whole, whole.connectors(), whole.jobs());
-        }
-        for (String part : only) {
-            if (!whole.connectors().containsKey(part) && !whole.jobs().containsKey(part)) {
-                throw new UserError("--only " + part + ": the pipeline has no such connector or job; it has "
-                        + whole.connectors().keySet() + " and " + whole.jobs().keySet());
+        Plan plan = Planner.plan(Declaration.of(whole), job -> only.isEmpty() || only.contains(job));
+        List<String> connectors = plan.declaration().connectors().stream()
+                .map(DeclaredConnector::label)
+                .toList();
+        for (String name : only) {
+            if (!connectors.contains(name) && !whole.jobs().containsKey(name)) {
+                throw new UserError("--only " + name + ": the pipeline has no such connector or job; it has "
+                        + connectors + " and " + whole.jobs().keySet());
             }
         }
-        Map<String, Map<String, String>> connectors = new LinkedHashMap<>(whole.connectors());
-        connectors.keySet().retainAll(only);
-        Map<String, Pipeline.Job> jobs = new LinkedHashMap<>(whole.jobs());
-        jobs.keySet().retainAll(only);
-        return new PipelinePart(whole, connectors, jobs);
+        return new PipelinePart(plan, only);
     }
 
-    /** Returns whether the complete pipeline runs here. */
-    boolean isWhole() {
-        return holdsAllConnectors() && jobs.size() == whole.jobs().size();
+    /** Returns the complete pipeline, without the short form. */
+    Pipeline whole() {
+        return requireNonNull(plan.declaration().pipeline());
+    }
+
+    /** Returns the connectors and jobs that run here. */
+    List<DeclaredConnector> connectors() {
+        return plan.connectors().stream()
+                .filter(connector -> runsHere(connector.label()))
+                .toList();
+    }
+
+    /** Returns their configs, by name. */
+    Map<String, Map<String, String>> configs() {
+        Map<String, Map<String, String>> configs = new LinkedHashMap<>();
+        connectors().forEach(connector -> configs.put(connector.name(), connector.config()));
+        return configs;
+    }
+
+    private boolean runsHere(String name) {
+        return only.isEmpty() || only.contains(name);
+    }
+
+    /** Returns this part with the order and the settings of a run. */
+    PipelinePart forRun(boolean untilDone) {
+        boolean knowsEnd = untilDone && holdsAllSources();
+        boolean ends =
+                knowsEnd && whole().finite() && whole().jobs().keySet().stream().allMatch(this::runsHere);
+        return new PipelinePart(
+                plan.forRun(ends ? Input.FINITE : knowsEnd ? Input.PAUSING : Input.CONTINUOUS, untilDone), only);
     }
 
     /**
@@ -49,27 +81,19 @@ record PipelinePart(Pipeline whole, Map<String, Map<String, String>> connectors,
      * distinguish an end from a pause.
      */
     boolean holdsAllSources() {
-        return whole.connectors().entrySet().stream()
-                .filter(connector -> !isSink(connector.getValue()))
-                .allMatch(connector -> connectors.containsKey(connector.getKey()));
-    }
-
-    /** Returns whether a connector is a sink: it has topics to read. */
-    static boolean isSink(Map<String, String> connector) {
-        return connector.containsKey("topics") || connector.containsKey("topics.regex");
+        return plan.graph().of(Account.Kind.SOURCE).stream().map(Part::name).allMatch(this::runsHere);
     }
 
     /**
-     * Returns the topic with the connectors' configs. Workers run all connectors in it, so parts that share a pipeline need
+     * Returns the topic with the configs. Workers run all connectors and jobs in it, so parts that share a pipeline need
      * different topics. Offsets and statuses are stored by connector and may be shared.
      */
     String configTopic(String connectGroup) {
-        return holdsAllConnectors()
-                ? connectGroup + "-configs"
-                : connectGroup + "-configs-" + String.join("-", new TreeSet<>(connectors.keySet()));
-    }
-
-    private boolean holdsAllConnectors() {
-        return connectors.size() == whole.connectors().size();
+        List<String> jobs = List.copyOf(whole().jobs().keySet());
+        boolean hasAll = plan.declaration().connectors().stream()
+                        .map(DeclaredConnector::label)
+                        .allMatch(this::runsHere)
+                && (jobs.stream().allMatch(this::runsHere) || jobs.stream().noneMatch(this::runsHere));
+        return connectGroup + "-configs" + (hasAll ? "" : "-" + String.join("-", new TreeSet<>(only)));
     }
 }

@@ -9,8 +9,6 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.server.UserError;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigException;
@@ -24,11 +22,6 @@ final class RunClasses implements AutoCloseable {
 
     private final List<Closeable> opened = new ArrayList<>();
     private @Nullable Plugins plugins;
-
-    /** Returns a loader for the pipeline's class path. */
-    URLClassLoader ofJobs(List<Path> classPath) {
-        return open(PluginClassPath.loader(classPath));
-    }
 
     /**
      * Returns the plugins of the run's worker.
@@ -49,7 +42,7 @@ final class RunClasses implements AutoCloseable {
     /** Returns the loader of a connector that uses a query's database, or else one for the drivers of all bundled plugins. */
     ClassLoader drivers(Pipeline.View view, PipelinePart part, WorkerConfig worker) {
         var configured = new ConfiguredPlugins(worker, plugins(worker));
-        return part.connectors().values().stream()
+        return part.configs().values().stream()
                 .filter(view::sharesDatabaseWith)
                 .map(connector -> configured.connector(connector).loader())
                 .filter(loader -> new QueryView(loader).hasDriver(view))

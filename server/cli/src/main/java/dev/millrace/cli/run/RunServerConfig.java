@@ -2,12 +2,15 @@ package dev.millrace.cli.run;
 
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.server.UserError;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the settings of the server that a run starts: a complete node, or a Connect worker for another cluster. */
@@ -80,7 +83,7 @@ final class RunServerConfig {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             }
         } else {
-            settings.put(ServerConfig.PROCESS_ROLES, part.connectors().isEmpty() ? "schemas" : "connect");
+            settings.put(ServerConfig.PROCESS_ROLES, "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
@@ -93,10 +96,16 @@ final class RunServerConfig {
         settings.put("connect.rest.advertised.host.name", "127.0.0.1");
         settings.put("connect.rest.advertised.port", "8083");
         String configTopic = configTopic(part);
-        Topics.requireValid("--only", configTopic); // The worker's topics then contain the names of the connectors.
+        if (!Topic.isValid(configTopic)) {
+            throw new UserError("--only: no topic can be called '" + configTopic
+                    + "': choose at most 249 letters from a to z, digits, '.', '_' and '-'");
+        }
         settings.put("connect.config.storage.topic", configTopic);
         settings.put("connect.offset.storage.topic", group + "-offsets");
         settings.put("connect.status.storage.topic", group + "-status");
+        settings.put(
+                ServerConfig.CONNECT_PREFIX + JobSettings.STATE_DIR,
+                data.resolve("state").toString());
         settings.put("connect.offset.storage.partitions", "1");
         settings.put("connect.status.storage.partitions", "1");
         settings.put("connect.offset.flush.interval.ms", "1000");

@@ -1,103 +1,103 @@
 package dev.millrace.cli.run;
 
-import java.util.HashSet;
+import dev.millrace.pipeline.end.Backlog;
+import dev.millrace.pipeline.end.End;
+import dev.millrace.pipeline.end.EndWatch;
+import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.pipeline.report.Audit;
+import dev.millrace.pipeline.report.Finding;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.apache.kafka.common.errors.RetriableException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows a run step by step: shows its progress and warnings, finds its end, and checks its books. Not thread-safe. */
+/** Follows a run until its end or its stop, and checks its books. Not thread-safe. */
 final class RunWatch {
-
     private static final Logger LOG = LoggerFactory.getLogger(RunWatch.class);
 
-    /** A shorter run has its warnings in the summary only. */
-    private static final long WARNINGS_AFTER_MS = 20_000;
+    /** The time between two lines of progress, and between two checks of the disk. */
+    private static final long TICK_MS = 200;
 
-    private final List<Subscriber> subscribers;
+    /** The time between two reads of the parts' counters in a run that ends by itself. */
+    private static final long FINITE_TICK_MS = 20;
+
+    /** While the sources have records, the time between two reads grows to 1% of the run's age, up to this limit. */
+    private static final long LOAD_TICK_MS_MAX = 100;
+
+    private final Supplier<Progress> snapshots;
     private final Backlog backlog;
-    private final EndOfInput end;
-    private final EndSchedule schedule = new EndSchedule();
-    private final Runnable commitJobs;
-    private final Console console;
-    private final List<LiveView> views;
-    private final long startedMs;
-    private final Set<String> shownWarnings = new HashSet<>();
-    private boolean topicsChecked;
+    private final RunStorage storage;
+    private final RunDisplay display;
+    private final CountDownLatch stop;
+    private long shownAtMs;
 
-    /**
-     * Creates a watch.
-     *
-     * @param commitJobs has the jobs of this process commit; the end is found by their committed offsets
-     */
     RunWatch(
-            List<Subscriber> subscribers,
+            Supplier<Progress> snapshots,
             Backlog backlog,
-            EndOfInput end,
-            Runnable commitJobs,
-            Console console,
-            List<LiveView> views,
-            long startedMs) {
-        this.subscribers = subscribers;
+            RunStorage storage,
+            RunDisplay display,
+            CountDownLatch stop) {
+        this.snapshots = snapshots;
         this.backlog = backlog;
-        this.end = end;
-        this.commitJobs = commitJobs;
-        this.console = console;
-        this.views = views;
-        this.startedMs = startedMs;
+        this.storage = storage;
+        this.display = display;
+        this.stop = stop;
     }
 
-    void show(Progress progress, long nowMs) {
-        List<Account> accounts = progress.accounts();
-        Map<String, Long> written = RunReport.byName(accounts, Account.Kind.SINK, Account::written);
-        views.forEach(view -> view.lines(written, nowMs).forEach(console::line));
-        if (nowMs - startedMs >= WARNINGS_AFTER_MS) {
-            accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
-        }
-        console.progress(progress.line((nowMs - startedMs) / 1000.0), nowMs);
+    /** Returns the findings of the last checks when all input is processed, and nothing when the run is stopped before. */
+    Optional<List<Finding>> untilDone(EndWatch watch) throws InterruptedException {
+        long startedMs = System.currentTimeMillis();
+        long tickMs;
+        do {
+            long nowMs = System.currentTimeMillis();
+            Progress progress = look(nowMs);
+            Optional<End> end = watch.check(progress, nowMs);
+            if (end.isPresent()) {
+                storage.require();
+                return Optional.of(new Audit(progress).all(end.get(), backlog::isCompacted));
+            }
+            long loadTickMs = Math.min((nowMs - startedMs) / 100, LOAD_TICK_MS_MAX);
+            tickMs = watch.inputHasEnded(progress) ? FINITE_TICK_MS : Math.max(FINITE_TICK_MS, loadTickMs);
+        } while (!stop.await(tickMs, TimeUnit.MILLISECONDS));
+        return Optional.empty();
     }
 
-    /** Warns once of the misspelt topics of a run that has no end at which to check them. */
-    void warnOfMissingTopics(Progress progress, long nowMs) throws InterruptedException {
-        if (topicsChecked || nowMs - startedMs < WARNINGS_AFTER_MS) {
-            return;
+    void untilStopped() throws InterruptedException {
+        boolean topicsChecked = false;
+        do {
+            long nowMs = System.currentTimeMillis();
+            Progress progress = look(nowMs);
+            if (!topicsChecked && display.showsWarnings(nowMs)) {
+                topicsChecked = true;
+                warnOfMissingTopics(progress);
+            }
+        } while (!stop.await(TICK_MS, TimeUnit.MILLISECONDS));
+    }
+
+    private Progress look(long nowMs) {
+        Progress progress = snapshots.get();
+        progress.requireNoFailure();
+        if (Math.abs(nowMs - shownAtMs) >= TICK_MS) {
+            shownAtMs = nowMs;
+            storage.require();
+            display.show(progress, nowMs);
         }
-        topicsChecked = true;
+        return progress;
+    }
+
+    /** A run without an end has no last check that would find a misspelt topic. */
+    private void warnOfMissingTopics(Progress progress) throws InterruptedException {
         try {
-            new Audit(subscribers, progress)
-                    .missingTopics(backlog.list(topic -> false).names()).stream()
+            new Audit(progress)
+                    .missingTopics(backlog.topics()).stream()
                             .filter(Finding::fails)
-                            .forEach(finding -> warn(finding.text()));
+                            .forEach(finding -> display.warn(finding.text()));
         } catch (RetriableException e) {
             LOG.warn("The topics of sinks and jobs are not checked: error={}", e.toString());
         }
-    }
-
-    private void warn(String warning) {
-        if (shownWarnings.add(warning)) {
-            console.line("warning: " + warning);
-        }
-    }
-
-    /**
-     * Returns the findings of the last checks once all input is processed.
-     *
-     * @param inputHasEnded whether the sources have no more records
-     */
-    Optional<List<Finding>> finish(Progress progress, boolean inputHasEnded, long nowMs) throws InterruptedException {
-        if (!inputHasEnded) {
-            schedule.notYet();
-            end.notYet();
-            return Optional.empty();
-        }
-        if (!schedule.isDue(progress.accounts(), progress.isBusy(), nowMs)) {
-            return Optional.empty();
-        }
-        commitJobs.run();
-        return end.reached(progress, schedule.sourcesAreQuiet(nowMs), nowMs)
-                .map(last -> new Audit(subscribers, progress).all(last, backlog::isCompacted));
     }
 }

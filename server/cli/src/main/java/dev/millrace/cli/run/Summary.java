@@ -2,6 +2,8 @@ package dev.millrace.cli.run;
 
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.TerminalText;
 import java.util.ArrayList;
 import java.util.List;

@@ -133,7 +133,7 @@ class StagedRunTest {
     @Test
     void a_windowed_join_waits_for_its_sources() throws IOException {
         assertThat(run(paying("paid"))).as("%s", out).isZero();
-        assertThat(out.toString()).contains("job paid starts when the input of the joins has ended");
+        assertThat(out.toString()).contains("paid starts after read");
         assertThat(HoldingSink.WRITTEN).containsExactlyInAnyOrder("paid=1", "paid=2");
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.report.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,60 @@
+package dev.millrace.pipeline.end;
+
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Progress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows the parts on a worker until all input is processed. Not thread-safe. */
+public final class EndWatch {
+    private final ConnectWorker worker;
+    private final Set<String> parts;
+
+    /** The jobs that tell when they have caught up. */
+    private final List<String> followedJobs;
+
+    private final EndOfInput end;
+    private final EndSchedule schedule = new EndSchedule();
+
+    /** @param configs those of the pipeline's connectors and jobs on the worker, by name */
+    public EndWatch(Graph graph, ConnectWorker worker, Backlog backlog, Map<String, Map<String, String>> configs) {
+        this.worker = worker;
+        this.parts = configs.keySet();
+        this.followedJobs = configs.entrySet().stream()
+                .filter(part -> part.getValue().containsKey(AbstractJobConnector.INPUT_FROM))
+                .map(Map.Entry::getKey)
+                .toList();
+        this.end = new EndOfInput(
+                graph.subscribers(), backlog, (sink, ends) -> worker.flushAt(graph.connector(sink), ends));
+    }
+
+    /** Returns whether the sources have no more records, so that the end is near. */
+    public boolean inputHasEnded(Progress progress) {
+        return progress.inputHasEnded(parts);
+    }
+
+    /** Returns the end once all input is processed. */
+    public Optional<End> check(Progress progress, long nowMs) throws InterruptedException {
+        if (!inputHasEnded(progress)) {
+            schedule.notYet();
+            end.notYet();
+            return Optional.empty();
+        }
+        worker.expectEndOfInput();
+        if (!schedule.isDue(progress.accounts(), progress.isBusy(), nowMs)) {
+            return Optional.empty();
+        }
+        // The end is found by the committed offsets.
+        parts.forEach(part -> worker.jobTasks(part).forEach(AbstractJobTask::requestCommit));
+        if (!worker.worker().startOrder().behind(followedJobs).isEmpty()) {
+            end.notYet();
+            return Optional.empty();
+        }
+        return end.reached(progress, nowMs).filter(reached -> schedule.sourcesAreQuiet(nowMs));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.millrace.pipeline.graph;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The records of one connector or job in one run.
+ *
+ * @param written accepted by a topic or a sink's connector; a job's include those of its internal topics
+ * @param filtered dropped on purpose: by a transform, or by a job as late, unmatched or invalid
+ * @param setAside failed and skipped, with or without a dead letter
+ * @param late the filtered records of a job whose windows were closed
+ * @param unmatched the filtered records of a job for which an inner join found no partner
+ */
+public record Account(
+        String name,
+        Kind kind,
+        long read,
+        long written,
+        long filtered,
+        long setAside,
+        List<String> warnings,
+        long late,
+        long unmatched) {
+
+    /** Creates an account without late or unmatched records. */
+    public Account(
+            String name, Kind kind, long read, long written, long filtered, long setAside, List<String> warnings) {
+        this(name, kind, read, written, filtered, setAside, warnings, 0, 0);
+    }
+
+    /** In the order of the records' way. */
+    public enum Kind {
+        SOURCE,
+        JOB,
+        SINK;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Returns the figure that shows the part's progress. */
+    public long progress() {
+        return kind == Kind.SINK ? written : read;
+    }
+
+    /** Returns the word for {@link #progress}. */
+    public String verb() {
+        return switch (kind) {
+            case SOURCE -> "read";
+            case JOB -> "processed";
+            case SINK -> "written";
+        };
+    }
+
+    public Account withWarnings(List<String> more) {
+        List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
+        return new Account(name, kind, read, written, filtered, setAside, all, late, unmatched);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.millrace.pipeline.graph;
+
+import dev.millrace.pipeline.declaration.Pipeline;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** All connectors and jobs of a pipeline, wherever they run. */
+public record Graph(String name, List<Part> parts, Pipeline.Errors errors) {
+
+    public List<Part> of(Account.Kind kind) {
+        return parts.stream().filter(part -> part.kind() == kind).toList();
+    }
+
+    /** Returns the jobs and the sinks. */
+    public List<Subscriber> subscribers() {
+        return parts.stream().map(Part::input).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the name on the workers of a job or sink. */
+    public String connector(Subscriber subscriber) {
+        return parts.stream()
+                .filter(part -> subscriber.equals(part.input()))
+                .findFirst()
+                .orElseThrow()
+                .connector();
+    }
+
+    /** Returns the name in the file of a connector. The worker may also have connectors of others. */
+    public String name(String connector) {
+        return part(connector).map(Part::name).orElse(connector);
+    }
+
+    public Optional<Part> part(String connector) {
+        return parts.stream().filter(part -> part.connector().equals(connector)).findFirst();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.millrace.pipeline.graph;
+
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connector or job of a pipeline.
+ *
+ * @param connector its name on the workers
+ * @param name its name in the pipeline's file
+ * @param input null for a source
+ * @param topics null for a connector, and for a job whose classes are not at hand
+ */
+public record Part(
+        String connector,
+        String name,
+        Map<String, String> config,
+        @Nullable Subscriber input,
+        @Nullable JobTopics topics) {
+
+    public static Part of(DeclaredConnector declared) {
+        Map<String, String> config = declared.config();
+        boolean sink =
+                config.containsKey(ConnectorDefinition.TOPICS) || config.containsKey(ConnectorDefinition.TOPICS_REGEX);
+        return new Part(
+                declared.name(),
+                declared.label(),
+                config,
+                sink ? Subscriber.ofSink(declared.label(), config) : null,
+                null);
+    }
+
+    public static Part ofJob(String connector, String name, String group, @Nullable JobTopics topics) {
+        Subscriber input = topics == null
+                ? Subscriber.withUnknownTopics(name, Account.Kind.JOB, group)
+                : Subscriber.ofJob(name, group, topics);
+        return new Part(connector, name, Map.of(), input, topics);
+    }
+
+    public Account.Kind kind() {
+        return input == null ? Account.Kind.SOURCE : input.kind();
+    }
+
+    /** Leaves out the config, which contains passwords. */
+    @Override
+    public String toString() {
+        return kind() + " " + name;
+    }
+}

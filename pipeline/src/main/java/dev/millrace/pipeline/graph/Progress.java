@@ -1,0 +1,167 @@
+package dev.millrace.pipeline.graph;
+
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.pipeline.PipelineException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A snapshot of the figures of a pipeline's parts on one worker. */
+public record Progress(Graph graph, WorkerProgress worker) {
+
+    /** The CSV and social sources return malformed input as ordinary records for this topic. */
+    private static final Pattern MALFORMED_TOPIC = Pattern.compile("malformed\\.\\w+\\.topic");
+
+    /**
+     * Checks for failures.
+     *
+     * @throws PipelineException when a connector or job has failed
+     */
+    public void requireNoFailure() {
+        worker.connectors()
+                .forEach(part -> requireNoFailure("connector " + graph.name(part.name()), part.state(), part.error()));
+        worker.sources().forEach(task -> requireNoFailure(title(task.id()), task.state(), task.error()));
+        worker.sinks().forEach(task -> requireNoFailure(title(task.id()), task.state(), task.error()));
+        worker.jobs()
+                .forEach(task ->
+                        requireNoFailure("job " + graph.name(task.id().connector()), task.state(), task.error()));
+    }
+
+    private String title(TaskId task) {
+        return "task " + graph.name(task.connector()) + "-" + task.task();
+    }
+
+    private static void requireNoFailure(String part, RunState state, @Nullable String error) {
+        if (state == RunState.FAILED) {
+            throw new PipelineException(part + " failed: " + error);
+        }
+    }
+
+    /** Returns whether just these connectors have started, and the sources among them have no more records. */
+    public boolean inputHasEnded(Set<String> connectors) {
+        return worker.connectors().size() == connectors.size()
+                && worker.connectors().stream().allMatch(WorkerProgress.Connector::settled)
+                && worker.sourcesAreIdle();
+    }
+
+    /** Returns whether a job or sink seems to work on records. Its counts may stand still meanwhile. */
+    public boolean isBusy() {
+        return worker.jobs().stream().anyMatch(task -> task.figures().busy())
+                || worker.sinks().stream()
+                        .anyMatch(task -> task.consumed() > task.put() + task.skipped() + task.failed());
+    }
+
+    public Optional<WorkerProgress.Connector> connector(String name) {
+        return worker.connectors().stream()
+                .filter(connector -> connector.name().equals(name))
+                .findFirst();
+    }
+
+    /** Returns the records that the instances of a job have polled. */
+    public long consumed(String connector) {
+        return ofJob(connector, JobFigures::consumed);
+    }
+
+    /** Returns the members that the worker has in the group of a sink or job. */
+    public long members(Subscriber part) {
+        String connector = graph.connector(part);
+        return part.isJob()
+                ? ofJob(connector, JobFigures::threads)
+                : worker.sinks().stream()
+                        .filter(task -> task.id().connector().equals(connector))
+                        .count();
+    }
+
+    private long ofJob(String connector, ToLongFunction<JobFigures> figure) {
+        return worker.jobs().stream()
+                .filter(task -> task.id().connector().equals(connector))
+                .map(WorkerProgress.JobTask::figures)
+                .mapToLong(figure)
+                .sum();
+    }
+
+    /** Returns the accounts of the sources, jobs and sinks, in that order. */
+    public List<Account> accounts() {
+        return worker.connectors().stream()
+                .map(connector -> connector.type() == ConnectorType.JOB ? accountOfJob(connector) : account(connector))
+                .sorted(Comparator.comparing(Account::kind).thenComparing(Account::name))
+                .toList();
+    }
+
+    private Account accountOfJob(WorkerProgress.Connector connector) {
+        String job = connector.name();
+        return new Account(
+                graph.name(job),
+                Account.Kind.JOB,
+                ofJob(job, JobFigures::processed),
+                ofJob(job, JobFigures::produced),
+                ofJob(job, figures -> figures.dropped().total()),
+                ofJob(job, JobFigures::failed),
+                connector.warnings(),
+                ofJob(job, figures -> figures.dropped().late()),
+                ofJob(job, figures -> figures.dropped().unmatched()));
+    }
+
+    private Account account(WorkerProgress.Connector connector) {
+        WorkerProgress.Counts counts = connector.counts();
+        boolean source = connector.type() == ConnectorType.SOURCE;
+        long letters = source ? letters(connector) : 0;
+        return new Account(
+                graph.name(connector.name()),
+                source ? Account.Kind.SOURCE : Account.Kind.SINK,
+                counts.read(),
+                counts.written() - letters,
+                counts.filtered(),
+                counts.setAside() + letters,
+                connector.warnings());
+    }
+
+    /** Returns the dead letters that a source has written by itself. */
+    private long letters(WorkerProgress.Connector source) {
+        Set<String> topics = new HashSet<>(graph.errors().deadLetterTopics());
+        graph.part(source.name()).map(Part::config).orElse(Map.of()).forEach((setting, topic) -> {
+            if (MALFORMED_TOPIC.matcher(setting).matches()) {
+                topics.add(topic.strip());
+            }
+        });
+        return topics.stream()
+                .mapToLong(topic -> source.counts().byTopic().getOrDefault(topic, 0L))
+                .sum();
+    }
+
+    /** Returns the connectors that have given up records, each with the last error that is still known. */
+    public Map<String, String> failedRecords() {
+        Map<String, String> errors = new TreeMap<>();
+        worker.connectors().stream()
+                .filter(connector -> connector.counts().setAside() > 0)
+                .forEach(connector -> errors.put(graph.name(connector.name()), "see the log"));
+        worker.sources().stream()
+                .filter(task -> task.failed() > 0)
+                .forEach(task -> errors.put(graph.name(task.id().connector()), String.valueOf(task.error())));
+        worker.sinks().stream()
+                .filter(task -> task.failed() > 0)
+                .forEach(task -> errors.put(graph.name(task.id().connector()), String.valueOf(task.error())));
+        return errors;
+    }
+
+    /** Returns the progress in one line. */
+    public String line(double seconds) {
+        var line = new StringBuilder();
+        for (Account part : accounts()) {
+            line.append(String.format(Locale.ROOT, "%s %,d %s · ", part.name(), part.progress(), part.verb()));
+        }
+        return line.append(String.format(Locale.ROOT, "%.1f s", seconds)).toString();
+    }
+}

@@ -1,0 +1,2 @@
+/** Checks the books of a run, and decides its result. */
+package dev.millrace.pipeline.report;

@@ -1,0 +1,2 @@
+/** Deploys a plan on workers. */
+package dev.millrace.pipeline.rollout;

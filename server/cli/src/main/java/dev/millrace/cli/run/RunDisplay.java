@@ -1,0 +1,46 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.pipeline.report.RunReport;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Shows the progress, the warnings and the repeated queries of a run. Not thread-safe. */
+final class RunDisplay {
+    /** A shorter run has its warnings in the summary only. */
+    private static final long WARNINGS_AFTER_MS = 20_000;
+
+    private final Console console;
+    private final List<LiveView> views;
+    private final long startedMs;
+    private final Set<String> shownWarnings = new HashSet<>();
+
+    RunDisplay(Console console, List<LiveView> views, long startedMs) {
+        this.console = console;
+        this.views = views;
+        this.startedMs = startedMs;
+    }
+
+    void show(Progress progress, long nowMs) {
+        List<Account> accounts = progress.accounts();
+        Map<String, Long> written = RunReport.byName(accounts, Account.Kind.SINK, Account::written);
+        views.forEach(view -> view.lines(written, nowMs).forEach(console::line));
+        if (showsWarnings(nowMs)) {
+            accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
+        }
+        console.progress(progress.line((nowMs - startedMs) / 1000.0), nowMs);
+    }
+
+    boolean showsWarnings(long nowMs) {
+        return nowMs - startedMs >= WARNINGS_AFTER_MS;
+    }
+
+    void warn(String warning) {
+        if (shownWarnings.add(warning)) {
+            console.line("warning: " + warning);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.plan.StartAfter;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.end.Backlog;
+import dev.millrace.pipeline.end.EndWatch;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.pipeline.report.DeadLetters;
+import dev.millrace.pipeline.report.Outcome;
+import dev.millrace.pipeline.rollout.OwnWorkerRollout;
+import dev.millrace.server.assembly.MillraceServer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The time of a run in which its server is up: the rollout, and the watch. Not thread-safe. */
+final class RunSession {
+    /** The admin client pauses this long in each description of a classic group. Kafka's default is 100. */
+    private static final int OWN_BROKER_RETRY_BACKOFF_MS = 2;
+
+    private final PipelinePart part;
+    private final MillraceServer server;
+    private final @Nullable BrokerAccess cluster;
+    private final Console console;
+
+    /** @param cluster null for a broker in the server */
+    RunSession(PipelinePart part, MillraceServer server, @Nullable BrokerAccess cluster, Console console) {
+        this.part = part;
+        this.server = server;
+        this.cluster = cluster;
+        this.console = console;
+    }
+
+    /**
+     * Deploys the topics, connectors and jobs, and starts them.
+     *
+     * @throws UserError when the cluster refuses the rollout
+     */
+    void deploy() {
+        ConnectWorker worker = server.connectWorker();
+        // A config topic that the user has named may hold the connectors of others.
+        boolean exclusive = worker.settings().configTopic().name().equals(RunServerConfig.configTopic(part));
+        ApplyReport report =
+                OwnWorkerRollout.apply(worker, part.plan(), part.configs().keySet(), exclusive);
+        RunCheck.report(report.problems(), part.connectors(), console);
+        for (Change change : report.changes()) {
+            if (change.action() == Change.Action.DELETE) {
+                console.line(
+                        "removed connector " + change.connector() + ", which is not in the pipeline; its offsets stay");
+            }
+        }
+        showOrder();
+        worker.release();
+    }
+
+    private void showOrder() {
+        Graph graph = part.plan().graph();
+        for (DeclaredConnector connector : part.connectors()) {
+            List<String> first =
+                    StartAfter.of(connector.config()).stream().map(graph::name).toList();
+            if (!first.isEmpty()) {
+                console.line(connector.label() + " starts after " + String.join(", ", first));
+            }
+        }
+    }
+
+    /** Follows the parts until the stop or, if the run ends by itself, until all input is processed. */
+    Outcome watch(boolean untilDone, RunStorage storage, CountDownLatch stop, long startedMs)
+            throws InterruptedException {
+        ConnectWorker worker = server.connectWorker();
+        Graph graph = part.plan().graph();
+        Supplier<Progress> progress = () -> new Progress(graph, worker.progress());
+        BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())
+                ? cluster
+                : BrokerAccess.of(server.bootstrapServers());
+        try (Admin admin = admin(brokers);
+                Consumer<byte[], byte[]> reader =
+                        RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
+            var backlog = new Backlog(admin, reader);
+            var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs);
+            var watch = new RunWatch(progress, backlog, storage, display, stop);
+            if (!untilDone) {
+                watch.untilStopped();
+                return Outcome.stopped(progress.get());
+            }
+            return watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()))
+                    .map(findings -> new Outcome(
+                            true,
+                            progress.get(),
+                            findings,
+                            new DeadLetters(reader).count(graph.errors().deadLetterTopics())))
+                    .orElseGet(() -> Outcome.stopped(progress.get()));
+        }
+    }
+
+    private Admin admin(BrokerAccess brokers) {
+        return Admin.create(brokers.config(
+                cluster == null
+                        ? Map.of(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG, OWN_BROKER_RETRY_BACKOFF_MS)
+                        : Map.of()));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.millrace.cli.run;
+
+import dev.millrace.server.UserError;
+import dev.millrace.server.assembly.MillraceServer;
+
+/** Watches the disk of a run, and closes its server accordingly. Not thread-safe. */
+final class RunStorage {
+    /** Time to close the remaining parts in order when nothing can be written. */
+    private static final long ABANDON_MS = 2_000;
+
+    private final DataDirectory folder;
+    private final MillraceServer server;
+    private final boolean holdsTopics;
+    private boolean lost;
+
+    /** @param holdsTopics whether the server has the run's broker */
+    RunStorage(DataDirectory folder, MillraceServer server, boolean holdsTopics) {
+        this.folder = folder;
+        this.server = server;
+        this.holdsTopics = holdsTopics;
+    }
+
+    /** @throws UserError when the disk is full or has failed */
+    void require() {
+        try {
+            folder.requireRoom();
+            String failure = server.failure().toCompletableFuture().getNow(null);
+            if (failure != null) {
+                throw new UserError(failure);
+            }
+        } catch (UserError e) {
+            lost = holdsTopics;
+            throw e;
+        }
+    }
+
+    /** Returns the error of the disk if there is one. That can show as any other error first, such as a write without an answer. */
+    static RuntimeException causeOf(RuntimeException failure, Runnable checkDisk) {
+        try {
+            checkDisk.run();
+            return failure;
+        } catch (UserError disk) {
+            disk.addSuppressed(failure);
+            return disk;
+        }
+    }
+
+    /**
+     * Closes the server. Tasks and producers wait until their records are acknowledged. On a full disk they would wait for
+     * all timeouts and save nothing, and the next run repeats the work anyway.
+     */
+    void closeServer() throws InterruptedException {
+        if (lost) {
+            server.abandon(ABANDON_MS);
+        } else {
+            server.close();
+        }
+    }
+}
