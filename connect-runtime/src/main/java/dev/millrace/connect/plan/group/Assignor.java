@@ -14,12 +14,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Spreads work over the members of a group. Work stays with its owner unless the counts differ by more than one. A move takes two rounds:
- * the first takes the work from its owner, who joins again once it has stopped.
+ * Spreads work over the members of a group. Work stays with its owner unless the counts differ by more than one, in all or for the tasks of
+ * one connector. A move takes two rounds: the first takes the work from its owner, who joins again once it has stopped.
  */
 public final class Assignor {
     private static final Comparator<Work> ORDER =
@@ -38,10 +39,15 @@ public final class Assignor {
             return announced.planned().contains(one);
         }
 
-        long siblingsOf(Work one) {
+        long countOf(String connector) {
             return work.stream()
-                    .filter(other -> other.id().connector().equals(one.id().connector()))
+                    .filter(one -> one.id().connector().equals(connector))
                     .count();
+        }
+
+        void pass(Work one, Share to) {
+            work.remove(one);
+            to.work().add(one);
         }
     }
 
@@ -97,6 +103,7 @@ public final class Assignor {
                 .filter(work -> !owners.containsKey(work))
                 .forEach(work -> lightest(shares, work).work().add(work));
         balance(shares);
+        separateSiblings(planned, shares, owners);
         for (Share share : shares) {
             share.work()
                     .removeIf(work -> !share.member().equals(owners.get(work)) && isHeldElsewhere(work, share, shares));
@@ -107,7 +114,8 @@ public final class Assignor {
     private static Share lightest(List<Share> shares, Work work) {
         return shares.stream()
                 .filter(share -> share.knows(work))
-                .min(Comparator.comparing(Share::size).thenComparing(share -> share.siblingsOf(work)))
+                .min(Comparator.comparing(Share::size)
+                        .thenComparing(share -> share.countOf(work.id().connector())))
                 .orElseThrow();
     }
 
@@ -128,9 +136,53 @@ public final class Assignor {
             if (moved.isEmpty()) {
                 return;
             }
-            from.work().remove(moved.get());
-            to.work().add(moved.get());
+            from.pass(moved.get(), to);
         }
+    }
+
+    /** Ends, because each step lowers the sum of the squares of the counts by member and connector. */
+    private static void separateSiblings(List<Work> planned, List<Share> shares, Map<Work, String> owners) {
+        List<String> connectors = planned.stream()
+                .filter(work -> work.id().namesTask() && work.id().task() == 1)
+                .map(work -> work.id().connector())
+                .toList();
+        boolean moved;
+        do {
+            moved = false;
+            for (String connector : connectors) {
+                moved |= separate(connector, shares, owners);
+            }
+        } while (moved);
+    }
+
+    /** Moves a task from the member with most tasks of a connector to that with fewest, in exchange for another if the sizes need that. */
+    private static boolean separate(String connector, List<Share> shares, Map<Work, String> owners) {
+        Comparator<Share> byCount =
+                Comparator.comparing((Share share) -> share.countOf(connector)).thenComparing(Share::size);
+        Share from = Collections.max(shares, byCount);
+        Share to = Collections.min(shares, byCount);
+        if (from.countOf(connector) - to.countOf(connector) <= 1) {
+            return false;
+        }
+        Optional<Work> out = cheapest(from, to, connector::equals, owners);
+        boolean exchange = from.size() <= to.size();
+        Optional<Work> back = exchange
+                ? cheapest(to, from, other -> to.countOf(other) > from.countOf(other), owners)
+                : Optional.empty();
+        if (out.isEmpty() || (exchange && back.isEmpty())) {
+            return false;
+        }
+        from.pass(out.get(), to);
+        back.ifPresent(work -> to.pass(work, from));
+        return true;
+    }
+
+    /** Returns a task of these connectors that can move; if possible one that need not stop for it. */
+    private static Optional<Work> cheapest(
+            Share from, Share to, Predicate<String> connectors, Map<Work, String> owners) {
+        return from.work().stream()
+                .filter(work -> to.knows(work) && connectors.test(work.id().connector()))
+                .min(Comparator.comparing(work -> from.member().equals(owners.get(work))));
     }
 
     private static boolean isHeldElsewhere(Work work, Share target, List<Share> shares) {

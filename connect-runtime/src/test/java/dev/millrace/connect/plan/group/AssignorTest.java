@@ -1,6 +1,7 @@
 package dev.millrace.connect.plan.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
@@ -60,8 +61,12 @@ class AssignorTest {
     }
 
     private static Set<Work> tasks(int count, long revision) {
+        return tasks("orders", count, revision);
+    }
+
+    private static Set<Work> tasks(String connector, int count, long revision) {
         return IntStream.range(0, count)
-                .mapToObj(task -> new Work(new WorkId("orders", task), revision))
+                .mapToObj(task -> new Work(new WorkId(connector, task), revision))
                 .collect(Collectors.toSet());
     }
 
@@ -171,6 +176,41 @@ class AssignorTest {
                         .isLessThanOrEqualTo(1);
             }
         }
+    }
+
+    @Test
+    void the_tasks_of_each_connector_end_up_spread_over_the_workers() {
+        long seed = System.nanoTime();
+        var random = new Random(seed);
+        Map<String, Set<Work>> connectors = new TreeMap<>();
+        join("a");
+        for (int event = 1; event <= 1_000; event++) {
+            switch (random.nextInt(3)) {
+                case 0 -> {
+                    String name = "c" + random.nextInt(4);
+                    connectors.put(name, tasks(name, random.nextInt(6), ++version));
+                    plan = connectors.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+                }
+                case 1 -> join("w" + random.nextInt(4));
+                default -> {
+                    workers.remove("w" + random.nextInt(4));
+                    round(() -> {});
+                }
+            }
+            String place = "seed " + seed + ", event " + event;
+            assertThatCode(this::settle).as(place).doesNotThrowAnyException();
+            assertThat(running()).as(place).containsExactlyInAnyOrderElementsOf(plan);
+            assertThat(imbalance(plan)).as(place).isLessThanOrEqualTo(1);
+            assertThat(connectors.values()).as(place).allMatch(tasks -> imbalance(tasks) <= 1);
+        }
+    }
+
+    private long imbalance(Set<Work> work) {
+        var counts = workers.values().stream()
+                .mapToLong(
+                        worker -> worker.running.stream().filter(work::contains).count())
+                .summaryStatistics();
+        return counts.getMax() - counts.getMin();
     }
 
     private List<Work> running() {
