@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.deadletter;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.ErrorHeaders;
@@ -65,6 +66,11 @@ final class ConnectorQueue implements AutoCloseable {
         worker = connect.worker();
         ConnectorPlan plan = worker.storage().plan().image().connector(connector);
         Map<String, String> config = plan == null ? Map.of() : worker.secrets().resolve(plan.config());
+        if (config.containsKey(AbstractJobConnector.APPLICATION_ID)) {
+            throw RequestRefusedException.badRequest(
+                    connector + " is a job, whose dead letters can't be listed or replayed: "
+                            + "read the topic that errors.dead.letter.queue.topic.name names in its config");
+        }
         if (!DeadLetterParts.areWanted(config)) {
             throw RequestRefusedException.badRequest("Connector " + connector
                     + " has no dead letter queue: set errors.tolerance=all and " + ConnectorDefinition.DLQ_TOPIC);

@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.deploy.PartitionRange;
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
@@ -8,6 +9,7 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.storage.Futures;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,14 +22,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up the partitions that a sink reads, with the cluster, credentials and isolation level of its own consumer. */
+/** Looks up the partitions that a sink or job reads, with the cluster, credentials and isolation level of its own consumer. */
 final class SinkPartitions {
     private SinkPartitions() {}
 
     static List<PartitionRange> of(
             RunningWorker worker, String name, Map<String, String> stored, @Nullable Long timeMs) {
         Plugin plugin = worker.plugins().connector(stored);
-        if (plugin.type() != PluginType.SINK) {
+        if (plugin.type() == PluginType.SOURCE) {
             throw RequestRefusedException.badRequest("Connector " + name + " is a source, and reads no topic");
         }
         Map<String, String> config = worker.secrets().resolve(stored);
@@ -35,7 +37,9 @@ final class SinkPartitions {
                 worker.clients().sinkConsumerSettings(worker.plugins().owner(new TaskId(name, 0), config));
         String reset = String.valueOf(settings.get(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG));
         try (Consumer<byte[], byte[]> consumer = RecordClients.reader(settings)) {
-            List<TopicPartition> partitions = subscribed(consumer, config);
+            List<TopicPartition> partitions = plugin.type() == PluginType.JOB
+                    ? committed(worker, config.getOrDefault(AbstractJobConnector.APPLICATION_ID, name))
+                    : subscribed(consumer, config);
             // The consumer logs a warning for each end offset of a partition that it is not assigned.
             consumer.assign(partitions);
             Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
@@ -60,6 +64,14 @@ final class SinkPartitions {
                     })
                     .toList();
         }
+    }
+
+    /** The topics of a job are in its code, which a request does not run. */
+    private static List<TopicPartition> committed(RunningWorker worker, String group) {
+        return List.copyOf(Futures.get(
+                        worker.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
+                        "read the offsets of group " + group)
+                .keySet());
     }
 
     private static List<TopicPartition> subscribed(Consumer<byte[], byte[]> consumer, Map<String, String> config) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.server.UserError;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,13 @@ public final class Connectors {
     public Status status(String name) {
         return client.find(RestClient.path("connectors", name, "status"))
                 .map(answer -> RestClient.as(answer, Status.class))
+                .map(status -> status.type().equals("sink") && isJob(name) ? status.asJob() : status)
                 .orElseGet(() -> new Status(name, "unknown", new Status.Part(null, "UNASSIGNED", "", null), List.of()));
+    }
+
+    /** Returns whether a connector is a job, which the routes of Kafka Connect show as a sink. */
+    public boolean isJob(String name) {
+        return client.isMillrace() && config(name).filter(JobConfig::isJob).isPresent();
     }
 
     /** Returns the activity of a connector and its tasks; empty on Kafka Connect. */

@@ -1,5 +1,6 @@
 package dev.millrace.cli.client;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
@@ -12,16 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The answer of {@code GET /connectors/{name}/status}. States are text, since a worker may have more than this client knows. */
 public record Status(String name, String type, Part connector, List<Part> tasks) {
+    private static final String JOB = "job";
+
     /** A task, or without an id the connector itself. */
     public record Part(
             @Nullable Integer id,
             String state,
             @JsonProperty("worker_id") String workerId,
             @Nullable String trace) {
-        public String label() {
-            return id == null ? "connector" : "task " + id;
-        }
-
         /** Returns the whole trace, or only its {@link #error}. */
         public List<String> errorLines(boolean whole) {
             return whole && trace != null ? trace.replace("\t", "    ").lines().toList() : List.of(error());
@@ -44,6 +43,27 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
     /** Removes the names of Connect's exceptions, which wrap most errors of connectors. */
     public static String plain(String error) {
         return error.replaceAll("org\\.apache\\.kafka\\.connect\\.errors\\.\\w+: ", "");
+    }
+
+    Status asJob() {
+        return new Status(name, JOB, connector, tasks);
+    }
+
+    @JsonIgnore
+    public boolean isJob() {
+        return type.equals(JOB);
+    }
+
+    /** Returns the word for one of the tasks. */
+    public String taskNoun() {
+        return isJob() ? "instance" : "task";
+    }
+
+    public String label(Part part) {
+        if (part.id() == null) {
+            return isJob() ? JOB : "connector";
+        }
+        return taskNoun() + " " + part.id();
     }
 
     public List<Part> parts() {

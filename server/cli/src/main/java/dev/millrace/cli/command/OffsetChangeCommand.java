@@ -1,11 +1,13 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.cli.offsets.OffsetChange;
 import dev.millrace.cli.offsets.OffsetTarget;
 import dev.millrace.cli.offsets.OffsetText;
 import dev.millrace.cli.offsets.PartitionChoice;
+import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.cli.Options;
@@ -36,7 +38,12 @@ abstract class OffsetChangeCommand extends RestCommand {
 
     static Result change(Invocation invocation, RestClient client, OffsetTarget target, @Nullable Long timeMs)
             throws UsageException, InterruptedException {
-        var change = new OffsetChange(invocation.requiredArgument("NAME"), WaitOptions.watch(invocation, client));
+        String name = invocation.requiredArgument("NAME");
+        if (new Connectors(client).isJob(name)) { // The worker would refuse only after the job is stopped.
+            throw new UserError(name + " is a job, whose state must match its offsets: "
+                    + "give it another application.id to begin again");
+        }
+        var change = new OffsetChange(name, WaitOptions.watch(invocation, client));
         boolean dryRun = invocation.has("dry-run");
         OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
         List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));

@@ -21,7 +21,7 @@ final class OffsetsGetCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Shows the committed offsets of a connector, and the lag of a sink.";
+        return "Shows the committed offsets of a connector, and the lag of a sink or job.";
     }
 
     @Override

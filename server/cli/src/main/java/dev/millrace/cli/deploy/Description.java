@@ -8,9 +8,11 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.JobFigures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ public record Description(
         Map<String, String> config,
         Status status,
         @Nullable JsonNode details) {
+
+    private static final String PROCESSING = JobFigures.Phase.PROCESSING.name();
 
     public static Description read(RestClient client, String name) {
         var connectors = new Connectors(client);
@@ -49,11 +53,16 @@ public record Description(
         lines.add("");
         config.forEach((setting, value) -> lines.addAll(ChangeText.setting("  ", setting, value)));
         lines.add("");
-        List<String> header =
-                List.of("part", "state", "worker", "records", "per second", "failed", "lag", "last progress");
-        int columns = details == null ? 3 : header.size();
-        var table = new TextTable(header.subList(0, columns));
-        status.parts().forEach(part -> table.add(row(part).subList(0, columns)));
+        List<String> header = new ArrayList<>(List.of("part", "state", "worker"));
+        if (details != null) {
+            header.addAll(List.of("records", "per second"));
+            header.addAll(status.isJob() ? List.of("written", "late", "unmatched", "invalid") : List.of());
+            header.addAll(List.of("failed", "lag", "last progress"));
+        }
+        var table = new TextTable(header);
+        status.parts()
+                .forEach(part -> table.add(
+                        header.stream().map(column -> cell(part, column)).toList()));
         lines.addAll(table.render().lines().toList());
         for (Status.Part part : status.parts()) {
             List<String> notes = failures(part, traces);
@@ -63,28 +72,40 @@ public record Description(
                     .forEach(warning -> notes.add("warning: " + warning.asText()));
             if (!notes.isEmpty()) {
                 lines.add("");
-                lines.add(part.label() + ":");
+                lines.add(status.label(part) + ":");
                 notes.forEach(line -> lines.add("  " + line));
             }
         }
         return lines;
     }
 
-    private List<String> row(Status.Part part) {
+    private String cell(Status.Part part, String column) {
         JsonNode task = part.id() == null ? MissingNode.getInstance() : detailsOf(part);
         JsonNode flow = task.path("activity").path("flow");
-        return List.of(
-                part.label(),
-                part.state(),
-                part.workerId(),
-                whole(flow.path("records")),
-                whole(flow.path("records_per_second")),
-                whole(flow.path("failed_records")),
-                whole((part.id() == null && details != null ? details : flow).path("lag")),
+        JsonNode job = task.path("activity").path("job");
+        return switch (column) {
+            case "part" -> status.label(part);
+            case "state" -> state(part, job.path("phase").asText(PROCESSING));
+            case "worker" -> part.workerId();
+            case "records" -> whole(flow.path("records"));
+            case "per second" -> whole(flow.path("records_per_second"));
+            case "written" -> whole(job.path("produced"));
+            case "failed" -> whole(flow.path("failed_records"));
+            case "lag" -> whole((part.id() == null && details != null ? details : flow).path("lag"));
+            case "last progress" ->
                 task.hasNonNull("ms_since_progress")
                         ? TimeUnit.MILLISECONDS.toSeconds(
                                         task.path("ms_since_progress").asLong()) + " s ago"
-                        : "");
+                        : "";
+            default -> whole(job.path("dropped").path(column));
+        };
+    }
+
+    /** Adds the phase of a job's instance that runs and does not process yet. */
+    private static String state(Status.Part part, String phase) {
+        return part.state().equals("RUNNING") && !phase.equals(PROCESSING)
+                ? part.state() + " (" + phase.toLowerCase(Locale.ROOT) + ")"
+                : part.state();
     }
 
     private List<String> failures(Status.Part part, boolean traces) {
@@ -104,6 +125,9 @@ public record Description(
             lines.add("next restart at " + time(activity.path("next_restart_at")));
         }
         activity.path("waits_for").forEach(other -> lines.add("starts when " + other.asText() + " has caught up"));
+        activity.path("job")
+                .path("missing_topics")
+                .forEach(topic -> lines.add("waits for the topic " + topic.asText() + ", which does not exist"));
         if (activity.hasNonNull("blocked_since")) {
             lines.add("blocked since " + time(activity.path("blocked_since")));
         }

@@ -23,11 +23,12 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
     public record Observed(Status status, TargetState target, boolean reached) {
         public List<String> lines() {
             List<String> lines = new ArrayList<>();
-            lines.add(status.name() + ": " + status.connector().state() + ", tasks: " + status.taskStates()
+            lines.add(status.name() + ": " + status.connector().state() + ", " + status.taskNoun() + "s: "
+                    + status.taskStates()
                     + (reached || !status.failures().isEmpty()
                             ? ""
                             : "; not confirmed as " + target + " in time: see millrace describe, or raise --wait"));
-            status.failures().forEach(part -> lines.add("    " + part.label() + ": " + part.error()));
+            status.failures().forEach(part -> lines.add("    " + status.label(part) + ": " + part.error()));
             return lines;
         }
     }
