@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Defines classes as its superclass does, but without the calls that end the process. Thread-safe. */
-abstract class ExitGuardClassLoader extends URLClassLoader {
+public class ExitGuardClassLoader extends URLClassLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExitGuardClassLoader.class);
 
@@ -22,7 +22,8 @@ abstract class ExitGuardClassLoader extends URLClassLoader {
     private final ClassFiles files = new ClassFiles();
     private final Object packageLock = new Object();
 
-    ExitGuardClassLoader(String name, List<URL> urls, ClassLoader parent) {
+    /** @param name appears in stack traces; null for none */
+    public ExitGuardClassLoader(@Nullable String name, List<URL> urls, ClassLoader parent) {
         super(name, urls.toArray(URL[]::new), parent);
     }
 

@@ -404,8 +404,7 @@ public final class Clients {
 
     /** Returns an error for each of a job's client settings that the worker refuses, by the setting's name. */
     Map<String, String> refusalsOfJob(Owner job) {
-        return config.jobClients()
-                .refusals(job.config(), (settings, definition, client) -> judge(job, settings, definition, client));
+        return config.jobClients().refusals(job.config(), (parsed, client) -> judge(job, parsed, client));
     }
 
     /** Returns the verdict of the worker's override policy on each client setting. */
@@ -415,6 +414,10 @@ public final class Clients {
             var key = definition.configKeys().get(name);
             parsed.put(name, key == null ? value : ConfigDef.parseType(name, value, key.type));
         });
+        return judge(owner, parsed, client);
+    }
+
+    private List<ConfigValue> judge(Owner owner, Map<String, Object> parsed, ClientType client) {
         return policy.validate(new ConnectorClientConfigRequest(
                 owner.task().connector(),
                 owner.type().inKafkaConnect() == ConnectorType.SINK

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.code;
 
+import dev.millrace.connect.plugin.ExitGuardClassLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -8,7 +9,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Creates the class loaders of jobs. The program's classes come first, except for a job's own Avro. Stateless. */
+/** Creates the class loaders of jobs. The program's classes come first, except for a job's own Avro. A job can't end the process. Stateless. */
 public final class JobClassLoader {
 
     private JobClassLoader() {}
@@ -18,7 +19,7 @@ public final class JobClassLoader {
         ClassLoader program = JobClassLoader.class.getClassLoader();
         return hasOwnAvro(classPath)
                 ? new OwnAvroClassLoader(urls(classPath), program)
-                : new URLClassLoader(urls(classPath), program);
+                : new ExitGuardClassLoader(null, List.of(urls(classPath)), program);
     }
 
     static boolean hasOwnAvro(List<Path> classPath) {

@@ -1,18 +1,19 @@
 package dev.millrace.pipeline.code;
 
+import dev.millrace.connect.plugin.ExitGuardClassLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Loads jobs that bring their own Avro. Their generated classes and codecs need that release, so the server's is hidden from
  * them. The server's serde is defined here a second time, to be linked with the jobs' Avro.
  */
-final class OwnAvroClassLoader extends URLClassLoader {
+final class OwnAvroClassLoader extends ExitGuardClassLoader {
 
     static final String AVRO_CLASS_FILE = "org/apache/avro/Schema.class";
 
@@ -25,7 +26,7 @@ final class OwnAvroClassLoader extends URLClassLoader {
     private final ClassLoader server;
 
     OwnAvroClassLoader(URL[] urls, ClassLoader server) {
-        super(urls, new WithoutAvro(server));
+        super(null, List.of(urls), new WithoutAvro(server));
         this.server = server;
     }
 

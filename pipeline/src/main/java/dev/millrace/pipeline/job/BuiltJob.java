@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.job;
 
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import dev.millrace.connect.plugin.PluginExitError;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.streams.Job;
@@ -24,6 +26,11 @@ import org.apache.kafka.common.KafkaException;
  */
 record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobInspection inspection) {
 
+    BuiltJob {
+        // Jackson's global cache would keep the job's classes.
+        close = close.andThen(timeout -> TypeFactory.defaultInstance().clearCache());
+    }
+
     /**
      * Creates a job from its class. Call it with the job's loader as the thread's, since settings may name classes such as serdes.
      *
@@ -46,7 +53,7 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                     subject + "no class " + job.className()
                             + " in the job's code: correct class: or classpath:, or build the job",
                     e);
-        } catch (IllegalArgumentException | KafkaException | TopologyException e) {
+        } catch (IllegalArgumentException | KafkaException | TopologyException | PluginExitError e) {
             throw new PipelineException(subject + e.getMessage(), e);
         } catch (LinkageError e) {
             throw new PipelineException(

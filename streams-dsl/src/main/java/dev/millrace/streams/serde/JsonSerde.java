@@ -20,9 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonSerde<T> implements Serde<T> {
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    /** A mapper keeps the classes that it has seen. One for all would keep those of jobs that a worker has replaced. */
+    private static final ClassValue<ObjectMapper> MAPPERS = new ClassValue<>() {
+        @Override
+        protected ObjectMapper computeValue(Class<?> type) {
+            return JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .build();
+        }
+    };
 
     private final ObjectReader reader;
     private final ObjectWriter writer;
@@ -33,12 +39,13 @@ public final class JsonSerde<T> implements Serde<T> {
     }
 
     public static <T> JsonSerde<T> of(Class<T> type) {
-        return new JsonSerde<>(MAPPER, MAPPER.constructType(type));
+        return of(MAPPERS.get(type), type);
     }
 
     /** Returns a serde for a generic type: {@code JsonSerde.of(new TypeReference<List<String>>() {})}. */
     public static <T> JsonSerde<T> of(TypeReference<T> type) {
-        return new JsonSerde<>(MAPPER, MAPPER.constructType(type));
+        ObjectMapper mapper = MAPPERS.get(type.getClass());
+        return new JsonSerde<>(mapper, mapper.constructType(type));
     }
 
     /** Returns a serde with a mapper of the caller's. The mapper's current settings are copied. */

@@ -45,7 +45,7 @@ public final class JobClients {
 
     /** The worker's override policy. */
     public interface Policy {
-        List<ConfigValue> judge(Map<String, Object> settings, ConfigDef definition, ClientType client);
+        List<ConfigValue> judge(Map<String, Object> parsedSettings, ClientType client);
     }
 
     private final String bootstrapServers;
@@ -109,7 +109,9 @@ public final class JobClients {
         Map<String, String> job = ConnectorDefinition.withPrefix(AbstractJobConnector.CONFIG_PREFIX, connector);
         Map<String, String> refusals = new LinkedHashMap<>();
         String address = job.remove(BOOTSTRAP_SERVERS_CONFIG); // The worker's address replaces it.
+        // A check of files has no cluster, and port 0 in its place.
         if (address != null
+                && !bootstrapServers.endsWith(":0")
                 && !covers(address, bootstrapServers)
                 && job.keySet().stream().anyMatch(LOGIN.asPredicate())) {
             refusals.put(
@@ -135,17 +137,22 @@ public final class JobClients {
 
     private static void judge(
             Map<String, Object> own, Client client, Policy policy, String prefix, Map<String, String> refusals) {
-        // A class may be one of the job's own, which the worker can't load.
-        var definition = new ConfigDef();
-        client.definition().configKeys().values().stream()
-                .filter(key -> key.type != ConfigDef.Type.CLASS)
-                .forEach(definition::define);
-        try {
-            for (ConfigValue value : policy.judge(own, definition, client.type())) {
-                value.errorMessages().forEach(error -> refusals.putIfAbsent(prefix + value.name(), error));
+        Map<String, Object> valid = new LinkedHashMap<>();
+        own.forEach((name, value) -> {
+            ConfigDef.ConfigKey key = client.definition().configKeys().get(name);
+            try {
+                // A class may be one of the job's own, which the worker can't load.
+                valid.put(
+                        name,
+                        key != null && key.type != ConfigDef.Type.CLASS
+                                ? ConfigDef.parseType(name, value, key.type)
+                                : value);
+            } catch (ConfigException e) {
+                refusals.putIfAbsent(prefix + name, String.valueOf(e.getMessage()));
             }
-        } catch (ConfigException e) {
-            refusals.putIfAbsent(prefix + "*", String.valueOf(e.getMessage()));
+        });
+        for (ConfigValue value : policy.judge(valid, client.type())) {
+            value.errorMessages().forEach(error -> refusals.putIfAbsent(prefix + value.name(), error));
         }
     }
 
