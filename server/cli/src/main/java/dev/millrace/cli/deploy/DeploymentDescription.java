@@ -104,7 +104,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                     Integer.toString(part.failures())));
             for (Status.Part failed : part.status().failures()) {
                 errors.add("");
-                errors.add(part.name() + ", " + failed.label() + ":");
+                errors.add(part.name() + ", " + part.status().label(failed) + ":");
                 failed.errorLines(traces).forEach(line -> errors.add("  " + line));
             }
         }
