@@ -47,7 +47,7 @@ final class ClaimRules {
                                 + " and "
                                 + (owner == null ? "connector " + other : "pipeline " + owner + " (" + other + ")")
                                 + " would both write " + (topic.endsWith(ANY) ? "the topics " : "topic ") + topic
-                                + ": name another with topic: in a source or in the job's code, or run millrace delete "
+                                + ": change the source's topic: or the job's output, or run millrace delete "
                                 + other));
     }
 

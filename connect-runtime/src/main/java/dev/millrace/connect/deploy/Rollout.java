@@ -101,16 +101,16 @@ public final class Rollout {
                 .distinct()
                 .sorted()
                 .toList();
-        return new Recheck(
-                true,
-                changed.isEmpty()
-                        ? errors
-                        : List.of(
-                                Problem.error(
-                                        "",
-                                        "",
-                                        "another client has changed " + String.join(", ", changed)
-                                                + " meanwhile, so this command has changed no connector: check millrace history, and repeat it")));
+        return new Recheck(true, changed.isEmpty() ? errors : List.of(changedMeanwhile(changed)));
+    }
+
+    private static Problem changedMeanwhile(List<String> names) {
+        return Problem.error(
+                "",
+                "",
+                "another client has changed " + names.get(0)
+                        + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
+                        + " meanwhile, so this command has changed no connector: check millrace history, and repeat it");
     }
 
     private static Stream<String> missingIn(List<Step> others, List<Step> steps) {

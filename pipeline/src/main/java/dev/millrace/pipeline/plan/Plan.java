@@ -10,7 +10,9 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.plan.shortform.Claims;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,13 +94,28 @@ public record Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input 
 
     /** Returns the request that deploys this plan. */
     public ApplyRequest request(@Nullable String deployment, boolean withTopics, Set<ApplyRequest.Flag> flags) {
+        Map<String, List<String>> claims = claims();
         return new ApplyRequest(
                 deployment,
                 connectors().stream()
-                        .map(connector ->
-                                new ApplyRequest.Wanted(connector.name(), connector.config(), connector.initialState()))
+                        .map(connector -> new ApplyRequest.Wanted(
+                                connector.name(),
+                                connector.config(),
+                                connector.initialState(),
+                                claims.getOrDefault(connector.name(), List.of())))
                         .toList(),
                 withTopics ? Pipeline.Topic.named(declaration.topics()) : List.of(),
                 flags);
+    }
+
+    /** Returns the topics that no other pipeline may write, by the name of their writer. */
+    private Map<String, List<String>> claims() {
+        Pipeline pipeline = declaration.pipeline();
+        Map<String, List<String>> claims = new HashMap<>(pipeline == null ? Map.of() : Claims.ofSources(pipeline));
+        jobs.values()
+                .forEach(job -> claims.put(
+                        job.config().connector(),
+                        List.copyOf(job.inspection().topics().outputs())));
+        return claims;
     }
 }

@@ -52,8 +52,9 @@ public final class Deployments {
     }
 
     public ApplyReport apply(ApplyRequest request) {
-        Supplier<ApplyReport> rollout = () ->
-                withStore(!request.has(ApplyRequest.Flag.NO_HISTORY), store -> Rollout.apply(cluster(store), request));
+        boolean withHistory = !request.has(ApplyRequest.Flag.NO_HISTORY);
+        Supplier<ApplyReport> rollout = () -> withStore(
+                withHistory, store -> Rollout.apply(cluster(store), withHistory ? request : request.withoutOwner()));
         return request.has(ApplyRequest.Flag.DRY_RUN) ? rollout.get() : inTurn(rollout);
     }
 

@@ -1,0 +1,27 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.pipeline.plan.shortform.type.Types;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Decides which topics the sources of a pipeline claim. Entries of {@code connectors:} claim none: they may share topics. */
+public final class Claims {
+    private Claims() {}
+
+    /** Returns the known topics of each short-form source, by its connector's name. A prefix ends with {@code *}. */
+    public static Map<String, List<String>> ofSources(Pipeline expanded) {
+        Map<String, List<String>> claims = new HashMap<>();
+        expanded.connectors().forEach((name, config) -> {
+            List<String> origin = expanded.places().origins().get(List.of("connectors", name));
+            if (origin != null && origin.get(0).equals("sources")) {
+                Writer writer =
+                        Writer.ofSource(expanded.places().place("connectors", name), Types.ofSource(config), config);
+                claims.put(name, writer.known().stream().map(Topics::toString).toList());
+            }
+        });
+        return claims;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.millrace.pipeline.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.millrace.connect.deploy.ApplyRequest.Wanted;
+import dev.millrace.pipeline.declaration.DeclarationReader;
+import dev.millrace.streams.Job;
+import dev.millrace.streams.JobContext;
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PlanTest {
+    /** A row of the file. */
+    public record Order(long id) {}
+
+    /** Copies a topic. */
+    public static final class Copy implements Job {
+        @Override
+        public Topology build(JobContext context) {
+            var builder = new StreamsBuilder();
+            builder.stream("orders", Order.class).to("copies");
+            return builder.build();
+        }
+    }
+
+    @Test
+    void sources_and_jobs_claim_their_topics_and_plain_connectors_claim_none(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("orders.csv"), "id\n1\n");
+        Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
+                name: shop
+                sources:
+                  orders: {path: orders.csv}
+                  all: {url: "jdbc:postgresql://db/shop"}
+                  some: {url: "jdbc:postgresql://db/shop", tables: [items], topic: eu}
+                jobs:
+                  copy: {class: %s}
+                sinks:
+                  report: {url: "jdbc:sqlite:report.db"}
+                connectors:
+                  plain: {connector.class: CsvSourceConnector, topic: shared}
+                """.formatted(Copy.class.getName()));
+
+        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
+
+        assertThat(plan.request("shop", true, Set.of()).connectors())
+                .extracting(Wanted::name, Wanted::claims)
+                .containsExactlyInAnyOrder(
+                        tuple("shop-orders", List.of("orders")),
+                        tuple("shop-all", List.of("all.*")),
+                        tuple("shop-some", List.of("eu.items")),
+                        tuple("shop-copy", List.of("copies")),
+                        tuple("shop-report", List.of()),
+                        tuple("plain", List.of()));
+    }
+}
