@@ -50,8 +50,8 @@ public final class DryRun implements AutoCloseable {
             if (plugin.type() == PluginType.SOURCE) {
                 Converters converters = plugins.convertersThatRegisterNothing(config);
                 try (Transformations<SourceRecord> chain = plugins.transformations(config)) {
-                    return new SourceSample(plugins, config, count)
-                            .take(timeout).stream()
+                    return new SourceSample(plugins, config, count, false)
+                            .take(timeout).records().stream()
                                     .map(record -> stages(config).ofSource(record, chain, converters))
                                     .toList();
                 }
@@ -65,6 +65,22 @@ public final class DryRun implements AutoCloseable {
         } catch (RuntimeException | LinkageError e) {
             throw failure(config, e);
         }
+    }
+
+    /** Returns a source's first records; fewer if it has no more, or if no more come in time. */
+    public Sample sample(Map<String, String> raw, int count, Duration timeout) {
+        Map<String, String> config = secrets.resolve(raw);
+        try (ContextClassLoader ignored =
+                ContextClassLoader.use(plugins.connector(config).loader())) {
+            return new SourceSample(plugins, config, count, true).take(timeout);
+        } catch (RuntimeException | LinkageError e) {
+            throw new ConnectException(secrets.hide(RecordStages.reason(e)), e);
+        }
+    }
+
+    /** Returns the converter plugin with a class name. */
+    public Plugin converter(String className) {
+        return registry.find(PluginType.CONVERTER, className, "");
     }
 
     /** Returns the input and the output of each transformation. Other settings need not resolve. */

@@ -3,12 +3,14 @@ package dev.millrace.connect.worker.preview;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.SourceContext;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.connect.connector.Connector;
@@ -44,14 +48,18 @@ final class SourceSample {
     private final Plugin plugin;
     private final Map<String, String> config;
     private final int count;
+    private final boolean finite;
     private final Queue<SourceRecord> records = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
     private volatile boolean started;
+    private volatile List<String> topics = List.of();
 
     /** Whether the source has shown that it has no records. A source that waits for its system has none either. */
     private volatile boolean empty;
 
-    SourceSample(ConfiguredPlugins plugins, Map<String, String> config, int count) {
+    /** @param finite whether the sample ends once the source has caught up; else it waits for new records */
+    SourceSample(ConfiguredPlugins plugins, Map<String, String> config, int count, boolean finite) {
+        this.finite = finite;
         this.plugins = plugins;
         this.plugin = plugins.connectorToRun(config);
         this.config = new HashMap<>(config);
@@ -61,7 +69,7 @@ final class SourceSample {
         }
     }
 
-    List<SourceRecord> take(Duration timeout) {
+    Sample take(Duration timeout) {
         Thread thread = new Thread(this::run, "preview");
         thread.setDaemon(true);
         thread.start();
@@ -86,7 +94,12 @@ final class SourceSample {
             throw new ConnectException("the source has neither returned a record nor reached its end within "
                     + timeout.toSeconds() + " s: check that its system is reachable, or raise --timeout");
         }
-        return records.stream().limit(count).toList();
+        List<SourceRecord> first = records.stream().limit(count).toList();
+        return new Sample(
+                first,
+                topics.isEmpty()
+                        ? first.stream().map(SourceRecord::topic).distinct().toList()
+                        : topics);
     }
 
     private void run() {
@@ -99,9 +112,15 @@ final class SourceSample {
             long lastRecordNs = 0;
             for (int i = 0; !done.isDone() && records.size() < count; i = (i + 1) % tasks.size()) {
                 List<SourceRecord> polled = tasks.get(i).poll();
+                topics = metric(metrics, "topics")
+                        .flatMap(names -> ConnectorDefinition.list(names.toString()).stream())
+                        .toList();
                 if (polled != null && !polled.isEmpty()) {
                     records.addAll(polled);
                     lastRecordNs = System.nanoTime();
+                } else if (finite && isCaughtUp(metrics)) {
+                    empty = true;
+                    break;
                 } else if (records.isEmpty()) {
                     empty = isCaughtUp(metrics);
                 } else if (System.nanoTime() - lastRecordNs > QUIET.toNanos()) {
@@ -118,9 +137,15 @@ final class SourceSample {
 
     /** Reads the metric by which a task can tell whether it has more to read. */
     private static boolean isCaughtUp(Metrics metrics) {
+        return metric(metrics, "caught-up").noneMatch(value -> value instanceof Number flag && flag.intValue() == 0);
+    }
+
+    /** Returns the values of a plugin metric, one for each task that has it. */
+    private static Stream<Object> metric(Metrics metrics, String name) {
         return metrics.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("caught-up"))
-                .noneMatch(metric -> metric.metricValue() instanceof Number value && value.intValue() == 0);
+                .filter(metric -> metric.metricName().name().equals(name))
+                .map(Metric::metricValue)
+                .filter(Objects::nonNull);
     }
 
     private List<SourceTask> start(Metrics metrics, List<AutoCloseable> held) throws InterruptedException {

@@ -54,8 +54,7 @@ final class DeclarationArgument {
                 && !declaration.errors().isEmpty()
                 && DATA_FILE.matcher(path.toString()).find()) {
             throw new UserError(path + " holds data, but this command takes a connector file, a folder of them, or a"
-                    + " pipeline: to see its records, preview a file source.properties with the lines name=source,"
-                    + " connector.class=CsvSourceConnector, topic=source and input.path=" + path);
+                    + " pipeline: millrace preview shows its rows, and millrace copy copies them");
         }
         return declaration.requireNoErrors();
     }

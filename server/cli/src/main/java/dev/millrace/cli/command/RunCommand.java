@@ -86,10 +86,16 @@ final class RunCommand implements Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
+        return run(options(invocation), invocation);
+    }
+
+    /** Runs a pipeline, prints its summary, and returns the exit status. */
+    static int run(RunOptions options, Invocation invocation)
+            throws UsageException, InterruptedException, JsonProcessingException {
         boolean json = invocation.wantsJson();
         var printed = new CompletableFuture<Void>();
         try (var run = new PipelineRun(
-                options(invocation),
+                options,
                 json ? invocation.err() : invocation.out(),
                 !json && Boolean.getBoolean("millrace.terminal"))) {
             StopHook.add(() -> {

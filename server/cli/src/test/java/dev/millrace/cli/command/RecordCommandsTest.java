@@ -231,13 +231,14 @@ class RecordCommandsTest {
     }
 
     @Test
-    void a_preview_of_a_data_file_names_the_connector_file_that_it_needs() throws IOException {
+    void a_data_file_in_place_of_a_connector_file_is_answered_with_the_commands_for_data() throws IOException {
         Path file = Files.writeString(folder.resolve("orders.csv"), "id,total\n1,2\n");
 
-        assertThat(run(1, "preview", file.toString()).lines())
+        assertThat(run(1, "diff", file.toString(), "--url", server.httpAddress().orElseThrow())
+                        .lines())
                 .singleElement()
                 .asString()
-                .contains("takes a connector file", "CsvSourceConnector", "input.path=" + file);
+                .contains("takes a connector file", "millrace preview", "millrace copy");
     }
 
     private static String test(int status, String input, String expect) throws IOException {

@@ -39,6 +39,13 @@ public final class Logs {
         }
     }
 
+    /** Drops the lines below warnings until the next change of the destination, for a command that prints the same facts. */
+    public static void hideInformation() {
+        if (!isConfiguredElsewhere()) {
+            OURS.setLevel(Level.WARNING);
+        }
+    }
+
     /** Logs to standard error. */
     public static void toStandardError() {
         hideSecretsElsewhere();

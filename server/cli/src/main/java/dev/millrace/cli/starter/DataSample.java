@@ -1,0 +1,152 @@
+package dev.millrace.cli.starter;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.cli.TextTable;
+import dev.millrace.connect.task.PlainValues;
+import dev.millrace.streams.record.mapping.LogicalTypes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The columns and first rows of a file or table.
+ *
+ * @param table null for files, and for a database without rows
+ * @param otherTables the other tables or indexes of the source
+ */
+public record DataSample(@Nullable String table, List<Column> columns, List<JsonNode> rows, List<String> otherTables) {
+
+    /** A column, with the name of its type for people. */
+    public record Column(String name, String type) {}
+
+    private static final int CELL_CHARS_MAX = 40;
+    private static final int LISTED_MAX = 10;
+    private static final String TABLE_PREFIX = "source.";
+
+    /**
+     * Returns the sample of the first record's topic.
+     *
+     * @param topics all topics of the source, as far as it names them
+     */
+    public static DataSample of(List<SourceRecord> records, List<String> topics) {
+        String topic = records.isEmpty() ? "" : records.get(0).topic();
+        Map<String, Column> columns = new LinkedHashMap<>();
+        List<JsonNode> rows = new ArrayList<>();
+        for (SourceRecord record : records) {
+            if (record.topic().equals(topic)) {
+                rows.add(row(record, columns));
+            }
+        }
+        return new DataSample(
+                topic.startsWith(TABLE_PREFIX) ? table(topic) : null,
+                List.copyOf(columns.values()),
+                rows,
+                topics.stream()
+                        .filter(other -> !other.equals(topic) && other.startsWith(TABLE_PREFIX))
+                        .map(DataSample::table)
+                        .toList());
+    }
+
+    /** Returns the first tables of a source's topics, for a message. */
+    public static String tables(List<String> topics) {
+        return topics.isEmpty()
+                ? "none"
+                : topics.stream().limit(LISTED_MAX).map(DataSample::table).collect(Collectors.joining(", "))
+                        + (topics.size() > LISTED_MAX ? " and " + (topics.size() - LISTED_MAX) + " more" : "");
+    }
+
+    private static String table(String topic) {
+        return topic.substring(TABLE_PREFIX.length());
+    }
+
+    /** Returns a row, and adds its columns. */
+    private static JsonNode row(SourceRecord record, Map<String, Column> columns) {
+        ObjectNode row = JsonNodeFactory.instance.objectNode();
+        if (record.value() instanceof Struct struct) {
+            for (Field field : struct.schema().fields()) {
+                columns.putIfAbsent(field.name(), new Column(field.name(), type(field.schema())));
+                row.set(field.name(), cell(field.schema(), struct.getWithoutDefault(field.name())));
+            }
+            return row;
+        }
+        JsonNode value = PlainValues.json(record.valueSchema(), record.value());
+        (value.isObject() ? value : row.objectNode().set("value", value)).forEachEntry((name, cell) -> {
+            columns.putIfAbsent(name, new Column(name, "json"));
+            row.set(name, cell);
+        });
+        return row;
+    }
+
+    private static String type(Schema schema) {
+        String name = schema.name();
+        if (name == null) {
+            return schema.type().getName();
+        }
+        return name.substring(name.lastIndexOf('.') + 1)
+                .replaceFirst("^(Iso|Micro|Nano|VariableScale)", "")
+                .replaceFirst("^Zoned(.*)", "$1 with zone")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Decodes the types that numbers and structs carry, such as a timestamp in microseconds. */
+    private static JsonNode cell(Schema schema, @Nullable Object value) {
+        if (value == null || schema.name() == null) {
+            return PlainValues.json(schema, value);
+        }
+        Object carrier = value;
+        if (schema.name().equals(LogicalTypes.VARIABLE_SCALE_DECIMAL) && value instanceof Struct struct) {
+            Map<String, Object> parts = new HashMap<>();
+            schema.fields().forEach(field -> parts.put(field.name(), struct.get(field)));
+            carrier = parts;
+        }
+        return PlainValues.json(
+                schema,
+                LogicalTypes.decoder(schema.name(), schema.version() != null, null)
+                        .apply(carrier));
+    }
+
+    /** Returns the text form: a table of the columns, and one of the rows. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        if (table != null) {
+            lines.addAll(List.of("Table " + table, ""));
+        }
+        if (rows.isEmpty()) {
+            lines.add("No rows");
+        } else {
+            var types = new TextTable(List.of("COLUMN", "TYPE"));
+            columns.forEach(column -> types.add(List.of(column.name(), column.type())));
+            var cells = new TextTable(columns.stream().map(Column::name).toList());
+            rows.forEach(row -> cells.add(columns.stream()
+                    .map(column -> text(row.path(column.name())))
+                    .toList()));
+            (types.render() + "\n" + cells.render()).lines().forEach(lines::add);
+        }
+        if (!otherTables.isEmpty()) {
+            lines.addAll(List.of("", "Choose another table with --tables: " + String.join(", ", otherTables)));
+        }
+        return lines;
+    }
+
+    private static String text(JsonNode cell) {
+        String text = cell.isNumber()
+                ? cell.decimalValue().toPlainString()
+                : cell.isContainerNode()
+                        ? cell.toString()
+                        : cell.isTextual() || cell.isBoolean() ? cell.asText() : "NULL";
+        return text.codePointCount(0, text.length()) <= CELL_CHARS_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, CELL_CHARS_MAX - 3)) + "...";
+    }
+}

@@ -1,0 +1,151 @@
+package dev.millrace.cli.starter;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.secret.LiteralSecrets;
+import dev.millrace.pipeline.declaration.Variables;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/** A pipeline in the short form, made of a command's arguments. They stay text, and their passwords become variables. */
+public final class GeneratedPipeline {
+
+    /**
+     * The data to read.
+     *
+     * @param where an expression in CEL; null for all rows
+     */
+    public record Input(
+            Location location,
+            List<String> tables,
+            List<String> key,
+            @Nullable String where,
+            boolean follow,
+            @Nullable String cursor) {}
+
+    /**
+     * The place to write.
+     *
+     * @param table null for the names of the input
+     * @param topic the only topic of the input; null for all
+     */
+    public record Output(
+            Location location,
+            @Nullable String table,
+            @Nullable String topic) {}
+
+    /** No argument can contain it. */
+    private static final String MARK = "\0";
+
+    private static final int DIGEST_BYTES = 6;
+
+    private final Map<String, String> passwords = new LinkedHashMap<>();
+    private final Map<String, Object> file = new LinkedHashMap<>();
+    private final String name;
+
+    /** @param output null for a pipeline that only reads */
+    public GeneratedPipeline(Input input, @Nullable Output output) {
+        input.location().requirePresent();
+        String sourceName = input.location().sourceName();
+        Map<String, Object> source = located(input.location(), "from.password");
+        put(source, "tables", input.tables());
+        put(source, "key", input.key());
+        put(source, "where", input.where());
+        put(source, "cursor", input.cursor());
+
+        Map<String, Object> parts = new LinkedHashMap<>();
+        parts.put("sources", Map.of(sourceName, source));
+        if (output != null) {
+            Map<String, Object> sink = located(output.location(), "to.password");
+            put(sink, "table", output.table());
+            parts.put("sinks", Map.of(sourceName.equalsIgnoreCase("target") ? "sink" : "target", sink));
+            // The keys below don't change the name: such a copy continues the one without them.
+            name = "copy-" + digest(dump(parts));
+            put(sink, "from", output.topic() == null ? List.of() : List.of(output.topic()));
+        } else {
+            name = "preview";
+        }
+        if (input.follow()) {
+            source.put("follow", true);
+        }
+
+        file.put("name", name);
+        if (!passwords.isEmpty()) {
+            Map<String, @Nullable String> withoutDefaults = new LinkedHashMap<>();
+            passwords.keySet().forEach(variable -> withoutDefaults.put(variable, null));
+            file.put("variables", withoutDefaults);
+        }
+        file.putAll(parts);
+    }
+
+    private Map<String, Object> located(Location location, String variable) {
+        Map<String, Object> part = new LinkedHashMap<>();
+        if (!location.isUrl()) {
+            put(part, "path", location.value());
+            return part;
+        }
+        int before = passwords.size();
+        String marked = LiteralSecrets.BY_NAME.replace("url", location.value(), password -> {
+            String numbered = variable + (passwords.size() == before ? "" : passwords.size() - before + 1);
+            passwords.put(numbered, password);
+            KnownSecrets.OF_PROCESS.add(KnownSecrets.Use.RUNNING, List.of(password));
+            return MARK + numbered + MARK;
+        });
+        part.put("url", Variables.escape(marked).replaceAll(MARK + "(.*?)" + MARK, "\\${$1}"));
+        return part;
+    }
+
+    private static void put(Map<String, Object> part, String key, @Nullable String value) {
+        if (value != null) {
+            part.put(key, Variables.escape(value));
+        }
+    }
+
+    private static void put(Map<String, Object> part, String key, List<String> values) {
+        if (!values.isEmpty()) {
+            part.put(key, values.stream().map(Variables::escape).toList());
+        }
+    }
+
+    /** Returns a name that depends on all arguments that decide the rows and their target. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the values of the file's variables. */
+    public Map<String, String> passwords() {
+        return passwords;
+    }
+
+    /** Returns the text of the file. */
+    public String yaml() {
+        return dump(file);
+    }
+
+    private static String dump(Map<String, Object> tree) {
+        var options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        options.setIndicatorIndent(2);
+        options.setIndentWithIndicator(true);
+        options.setSplitLines(false);
+        options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+        return new Yaml(options).dump(tree);
+    }
+
+    private static String digest(String text) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
+            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JVM has SHA-256", e);
+        }
+    }
+}

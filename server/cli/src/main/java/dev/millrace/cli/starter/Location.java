@@ -1,0 +1,108 @@
+package dev.millrace.cli.starter;
+
+import dev.millrace.server.UserError;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An argument that names data: a file, a glob, a folder, a database or a cluster.
+ *
+ * @param value a URL, or an absolute path
+ * @param database the file of an embedded database; null for other data
+ */
+public record Location(
+        String value, boolean isUrl, @Nullable Path database) {
+
+    private static final Pattern URL = Pattern.compile("(?is)jdbc:.*|[a-z][a-z0-9]+://.*");
+    private static final Pattern DATABASE_FILE = Pattern.compile("(?is).*\\.(db|sqlite|sqlite3)");
+    private static final Pattern EMBEDDED = Pattern.compile("(?s)(jdbc:sqlite:|jdbc:h2:(?:file:)?)([^:?;~]+)([?;].*|)");
+    private static final Pattern DATA_FILE =
+            Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet)(\\.gz)?|.*\\.txt\\.gz");
+    private static final String H2_SUFFIX = ".mv.db";
+    private static final int NAME_CHARS_MAX = 60;
+
+    /** Reads an argument. Relative paths begin in a folder. */
+    public static Location of(String argument, Path folder) {
+        var embedded = EMBEDDED.matcher(argument);
+        if (embedded.matches()) {
+            boolean h2 = embedded.group(1).startsWith("jdbc:h2:");
+            Path file = folder.resolve(embedded.group(2)).normalize();
+            return embedded(h2 ? Path.of(file + H2_SUFFIX) : file, h2, embedded.group(3));
+        }
+        if (URL.matcher(argument).matches()) {
+            return new Location(argument, true, null);
+        }
+        Path path = folder.resolve(argument).normalize();
+        return DATABASE_FILE.matcher(argument).matches()
+                ? embedded(path, argument.endsWith(H2_SUFFIX), "")
+                : new Location(path.toString(), false, null);
+    }
+
+    private static Location embedded(Path file, boolean h2, String parameters) {
+        String name = file.toString();
+        char separator = h2 ? ';' : '?';
+        if (name.indexOf(separator) >= 0) {
+            throw new UserError(
+                    file + ": a database's path can't have a '" + separator + "': rename the file or folder");
+        }
+        String url =
+                h2 ? "jdbc:h2:file:" + name.substring(0, name.length() - H2_SUFFIX.length()) : "jdbc:sqlite:" + name;
+        return new Location(url + parameters, true, file);
+    }
+
+    /** Returns whether an argument can only mean data, and no file of settings. */
+    public static boolean looksLikeData(String argument) {
+        return URL.matcher(argument).matches()
+                || DATABASE_FILE.matcher(argument).matches()
+                || DATA_FILE.matcher(argument).matches()
+                || (argument.contains("*") && !Files.exists(Path.of(argument)));
+    }
+
+    /** Returns whether this is a file, which holds one table. */
+    public boolean isOneFile() {
+        return !isUrl && (DATA_FILE.matcher(value).matches() || value.endsWith(".txt"));
+    }
+
+    /**
+     * Checks a location that will be read.
+     *
+     * @throws UserError for a missing file. The driver of an embedded database would create it
+     */
+    void requirePresent() {
+        Path file = isUrl || value.matches("(?s).*[*?\\[{].*") ? database : Path.of(value);
+        if (file != null && !Files.exists(file)) {
+            throw new UserError(file + " does not exist: check the path");
+        }
+    }
+
+    /** Returns a name for a source that reads this location. The rows of files get a table with that name. */
+    String sourceName() {
+        if (isUrl) {
+            return "source";
+        }
+        // The last file or folder with a name before its wildcards and extensions.
+        Path path = Path.of(value);
+        for (int i = path.getNameCount() - 1; i >= 0; i--) {
+            String stem = path.getName(i).toString().replaceFirst("(?is)(\\.[a-z]+)?(\\.gz)?$", "");
+            stem = stem.replaceFirst("(?s)[*?].*", "");
+            if (!stem.isEmpty()) {
+                String name = Normalizer.normalize(stem, Normalizer.Form.NFD)
+                        .replaceAll("\\p{M}", "")
+                        .replaceAll("[^A-Za-z0-9]+", "_")
+                        .replaceAll("^_|_$", "");
+                return name.isEmpty() ? "data" : name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
+            }
+        }
+        return "data";
+    }
+
+    /** Leaves out the value, which may have a password. */
+    @Override
+    public String toString() {
+        return isUrl ? "a URL" : "a path";
+    }
+}

@@ -1,0 +1,66 @@
+package dev.millrace.cli.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.Test;
+
+class DataSampleTest {
+
+    private static final Schema DECIMAL = SchemaBuilder.struct()
+            .name("io.debezium.data.VariableScaleDecimal")
+            .field("scale", Schema.INT32_SCHEMA)
+            .field("value", Schema.BYTES_SCHEMA)
+            .build();
+    private static final Schema ROW = SchemaBuilder.struct()
+            .field("amount", DECIMAL)
+            .field(
+                    "at",
+                    SchemaBuilder.int64()
+                            .name("io.debezium.time.MicroTimestamp")
+                            .version(1))
+            .field("note", Schema.OPTIONAL_STRING_SCHEMA)
+            .build();
+
+    private static SourceRecord row(String topic, String note) {
+        Struct amount = new Struct(DECIMAL).put("scale", 2).put("value", new byte[] {120});
+        return new SourceRecord(
+                Map.of(),
+                Map.of(),
+                topic,
+                ROW,
+                new Struct(ROW).put("amount", amount).put("at", 1L).put("note", note));
+    }
+
+    @Test
+    void shows_the_first_table_with_decoded_values() {
+        DataSample sample = DataSample.of(
+                List.of(row("source.orders", null), row("source.orders", "a\nb"), row("source.items", "")),
+                List.of("source.orders", "source.items"));
+        assertThat(String.join("\n", sample.lines())).isEqualTo("""
+                Table orders
+
+                  COLUMN   TYPE
+                  ------   ---------
+                  amount   decimal
+                  at       timestamp
+                  note     string
+
+                  amount   at                           note
+                  ------   --------------------------   ----
+                    1.20   1970-01-01T00:00:00.000001   NULL
+                    1.20   1970-01-01T00:00:00.000001   a\\nb
+
+                Choose another table with --tables: items""");
+    }
+
+    @Test
+    void says_that_there_are_no_rows() {
+        assertThat(DataSample.of(List.of(), List.of()).lines()).containsExactly("No rows");
+    }
+}
