@@ -1,6 +1,8 @@
 package dev.millrace.connect.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.StateForecast;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,8 +14,24 @@ import org.jspecify.annotations.Nullable;
  * The difference between a connector and its declaration. Contains no secret.
  *
  * @param state the connector's target state
+ * @param internalTopics the state of a job after the change; empty for a connector
  */
-public record Change(String connector, Action action, TargetState state, List<Setting> settings, Outcome outcome) {
+public record Change(
+        String connector,
+        Action action,
+        TargetState state,
+        List<Setting> settings,
+        Outcome outcome,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StateForecast.Topic> internalTopics) {
+
+    public Change {
+        internalTopics = internalTopics == null ? List.of() : List.copyOf(internalTopics);
+    }
+
+    public Change(String connector, Action action, TargetState state, List<Setting> settings, Outcome outcome) {
+        this(connector, action, state, settings, outcome, List.of());
+    }
+
     /** The kind of a change. */
     public enum Action {
         CREATE,
@@ -54,7 +72,7 @@ public record Change(String connector, Action action, TargetState state, List<Se
         }
     }
 
-    Change with(Outcome reached) {
-        return new Change(connector, action, state, settings, reached);
+    Change with(Outcome reached, List<StateForecast.Topic> forecast) {
+        return new Change(connector, action, state, settings, reached, forecast);
     }
 }

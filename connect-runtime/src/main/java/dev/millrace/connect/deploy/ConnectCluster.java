@@ -1,6 +1,7 @@
 package dev.millrace.connect.deploy;
 
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.StateForecast;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,11 @@ public interface ConnectCluster {
     Map<String, String> mask(Map<String, String> config);
 
     List<Problem> validate(String name, Map<String, String> config);
+
+    /** Returns the state that a job would continue with this config. */
+    default StateForecast forecast(Map<String, String> config) {
+        return StateForecast.NONE;
+    }
 
     /** Returns the topics that don't exist, and reports those that differ or can't be created. */
     List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems);

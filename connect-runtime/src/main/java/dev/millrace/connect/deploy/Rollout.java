@@ -2,7 +2,9 @@ package dev.millrace.connect.deploy;
 
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change.Outcome;
+import dev.millrace.connect.worker.answer.StateForecast;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ public final class Rollout {
     private final Function<Planner, List<Step>> comparison;
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, Outcome> topics = new LinkedHashMap<>();
+    private final Map<String, StateForecast> forecasts = new HashMap<>();
 
     private Rollout(ConnectCluster cluster, Cause cause, Function<Planner, List<Step>> comparison) {
         this.cluster = cluster;
@@ -64,7 +67,12 @@ public final class Rollout {
         problems.addAll(written.problems());
         return new ApplyReport(
                 steps.stream()
-                        .map(step -> step.change().with(written.outcome(step.connector())))
+                        .map(step -> step.change()
+                                .with(
+                                        written.outcome(step.connector()),
+                                        forecasts
+                                                .getOrDefault(step.connector(), StateForecast.NONE)
+                                                .topics()))
                         .toList(),
                 topics,
                 problems);
@@ -74,6 +82,10 @@ public final class Rollout {
         if (step.writesConfig() && step.after() != null) {
             cluster.validate(step.connector(), step.after().config())
                     .forEach(problem -> problems.add(problem.judged(strict)));
+            StateForecast forecast = cluster.forecast(step.after().config());
+            forecasts.put(step.connector(), forecast);
+            forecast.errors().forEach(error -> problems.add(Problem.error(step.connector(), "", error)));
+            forecast.warnings().forEach(warning -> problems.add(Problem.warning(step.connector(), warning)));
         }
     }
 

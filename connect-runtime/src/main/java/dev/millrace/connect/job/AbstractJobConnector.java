@@ -1,8 +1,12 @@
 package dev.millrace.connect.job;
 
+import dev.millrace.connect.worker.answer.StateForecast;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.connect.connector.Connector;
 
 /** A job whose tasks are its instances. All have the same config, and divide the input through a consumer group. */
@@ -27,6 +31,14 @@ public abstract class AbstractJobConnector extends Connector {
 
     @Override
     public abstract Class<? extends AbstractJobTask> taskClass();
+
+    /**
+     * Returns the state that the job would continue with a config. Changes nothing, and loads none of the job's code.
+     *
+     * @param readers creates consumers without a group
+     */
+    public abstract StateForecast forecast(
+            Map<String, String> config, Admin admin, Supplier<Consumer<byte[], byte[]>> readers);
 
     @Override
     public final void start(Map<String, String> config) {

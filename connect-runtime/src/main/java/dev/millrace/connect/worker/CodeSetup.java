@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.IsolationLevel;
 
 /** Opens the store of code that a worker's settings describe. */
 final class CodeSetup {
@@ -22,8 +24,9 @@ final class CodeSetup {
 
     static CodeStore open(WorkerConfig config, Clients clients, Admin admin, WorkerStorage storage) {
         WorkerConfig.StorageTopic configs = config.configTopic();
-        Supplier<Consumer<byte[], byte[]>> readers =
-                () -> RecordClients.reader(config.storageClientSettings(ConsumerConfig.configNames()));
+        Map<String, Object> reader = config.storageClientSettings(ConsumerConfig.configNames());
+        reader.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
+        Supplier<Consumer<byte[], byte[]>> readers = () -> RecordClients.reader(reader);
         var cluster = new CodeCluster(
                 new StorageTopics.Wanted(configs.name(), 1, configs.replicationFactor(), configs.settings()),
                 config.bootstrapServers(),

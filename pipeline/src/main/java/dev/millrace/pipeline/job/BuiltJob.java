@@ -91,7 +91,7 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                 application,
                 application::close,
                 new JobInspection(
-                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.topics()));
+                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.stateOutline()));
     }
 
     /** Without a limit on the replacements, a job also waits for its input topics without a limit. */

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.code.CodeFiles;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.streams.StreamsConfig;
@@ -134,6 +135,18 @@ public record JobConfig(
                         "",
                         Importance.HIGH,
                         "The SHA-256 digests of the job's jars. Empty for a class of the worker.")
+                .define(
+                        CodeFiles.SETTING,
+                        ConfigDef.Type.STRING,
+                        "",
+                        Importance.LOW,
+                        "The files from which the jars are made, for diffs.")
+                .define(
+                        StateSetting.NAME,
+                        ConfigDef.Type.STRING,
+                        "",
+                        Importance.LOW,
+                        "The outline of the job's state, with which a worker checks a change.")
                 .define(
                         APPLICATION_ID,
                         ConfigDef.Type.STRING,

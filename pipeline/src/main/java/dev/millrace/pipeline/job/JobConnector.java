@@ -2,7 +2,13 @@ package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.worker.answer.StateForecast;
+import dev.millrace.streams.runtime.LastTopology;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The connector of a streams job. {@link JobConfig} has its settings. */
@@ -19,6 +25,11 @@ public final class JobConnector extends AbstractJobConnector {
     @Override
     public ConfigDef config() {
         return JobConfig.definition();
+    }
+
+    @Override
+    public StateForecast forecast(Map<String, String> config, Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
+        return StateSetting.forecast(config, new LastTopology(admin, readers));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.millrace.pipeline.job;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.evolution.StateOutline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,9 +16,9 @@ import java.util.logging.Logger;
  *
  * @param holdsResults whether an operator holds results back until the input ends
  * @param hasBackfills whether an added operator may have to process the rows of a table
- * @param layout all topics of the topology, with the internal ones
+ * @param state the facts that decide which state the job continues
  */
-public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasBackfills, TopicLayout layout) {
+public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasBackfills, StateOutline state) {
 
     /** The job's start repeats the lines of these loggers in the worker's log. */
     private static final List<String> LIBRARIES = List.of("org.apache.kafka.streams", "dev.millrace.streams.kafka");

@@ -36,7 +36,8 @@ final class KafkaJobs {
         JobTopics topics = topics(topology.describe());
         var streams = new MillraceStreams(topology, config);
         StreamsApplication application = streams.application();
-        return new BuiltJob(application, streams::close, new JobInspection(topics, false, false, application.topics()));
+        return new BuiltJob(
+                application, streams::close, new JobInspection(topics, false, false, application.stateOutline()));
     }
 
     private static JobTopics topics(TopologyDescription description) {

@@ -3,12 +3,14 @@ package dev.millrace.pipeline.plan;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.code.CodeFiles;
 import dev.millrace.pipeline.code.JobCode;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobInspection;
+import dev.millrace.pipeline.job.StateSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
@@ -48,10 +50,15 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
                 .forEach(key -> lines.put(
                         AbstractJobConnector.SETTINGS_PREFIX + key,
                         places.line(List.of("jobs", name, "settings", key))));
+        Map<String, String> complete = config.toMap();
+        if (!code.artifacts().isEmpty()) {
+            complete.put(CodeFiles.SETTING, CodeFiles.of(code.artifacts()));
+        }
+        complete.put(StateSetting.NAME, StateSetting.of(inspection.state()));
         return new DeclaredConnector(
                 config.connector(),
                 name,
-                config.toMap(),
+                complete,
                 TargetState.RUNNING,
                 places.file(),
                 places.line(List.of("jobs", name)),

@@ -78,12 +78,21 @@ public record Continuation(
         return left;
     }
 
+    /** Returns the topics that are left behind and that the user has not discarded. */
+    public List<String> leftWithoutConsent() {
+        return leftBehind().stream()
+                .filter(topic -> !outline.discard().contains(topic))
+                .toList();
+    }
+
+    /** Returns whether a role has an earlier topic. A named store also finds the records of one that was discarded before. */
+    public boolean continues(TopicRole role) {
+        return continued.contains(role.topic()) || hasRecords.test(role.topic());
+    }
+
     /** @throws TopologyException if state or unprocessed records would be left behind without the user's consent, or an aggregate would be wrong */
     public void check() {
-        List<String> lost = leftBehind().stream()
-                .filter(topic -> !outline.discard().contains(topic))
-                .filter(hasRecords)
-                .toList();
+        List<String> lost = leftWithoutConsent().stream().filter(hasRecords).toList();
         if (!lost.isEmpty()) {
             List<String> fresh = roles.stream()
                     .filter(role -> !continued.contains(role.topic()))

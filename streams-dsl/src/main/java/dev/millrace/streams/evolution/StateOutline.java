@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The facts about an application that decide which state it continues. They are plain data, so a process without the application's
- * code can make that decision.
+ * code can make that decision. Deployed configs store the components by their names.
  *
  * @param keep the user's pairs {@code NEW:OLD}
  * @param discard the topics that may be left behind

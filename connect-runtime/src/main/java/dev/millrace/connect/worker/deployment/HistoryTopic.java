@@ -5,7 +5,6 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicScan;
-import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,7 +35,7 @@ final class HistoryTopic implements AutoCloseable {
 
     HistoryTopic(ConnectWorker worker) {
         this.worker = worker;
-        this.name = worker.settings().configTopic().name() + "-history";
+        this.name = worker.settings().historyTopic();
     }
 
     /** Returns the newest committed value of each key. A further call reads only the new records. */
@@ -61,9 +60,7 @@ final class HistoryTopic implements AutoCloseable {
 
     /** The broker that answers may not know yet of a topic that was just created. */
     private List<TopicPartition> partitions(Consumer<byte[], byte[]> reader) {
-        List<TopicPartition> found = reader.partitionsFor(name, StorageLog.TIMEOUT).stream()
-                .map(partition -> new TopicPartition(name, partition.partition()))
-                .toList();
+        List<TopicPartition> found = TopicScan.partitions(reader, name);
         return found.isEmpty() && ensured ? List.of(new TopicPartition(name, 0)) : found;
     }
 

@@ -9,10 +9,16 @@ import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.StepwiseWrite;
 import dev.millrace.connect.deploy.WriteResult;
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.plugin.PluginNotFoundException;
+import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
+import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.connect.worker.client.DeclaredTopics;
+import dev.millrace.connect.worker.client.RecordClients;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 
 /** The cluster as this worker sees it during one request. */
 final class WorkerCluster implements ConnectCluster {
@@ -63,6 +70,27 @@ final class WorkerCluster implements ConnectCluster {
     @Override
     public List<Problem> validate(String name, Map<String, String> config) {
         return ConnectorCheck.problems(name, () -> worker.validate(config));
+    }
+
+    @Override
+    public StateForecast forecast(Map<String, String> config) {
+        try {
+            Plugin plugin = worker.worker().plugins().connector(config);
+            if (plugin.type() != PluginType.JOB) {
+                return StateForecast.NONE;
+            }
+            return plugin.newInstance(AbstractJobConnector.class)
+                    .forecast(
+                            config,
+                            worker.worker().admin(),
+                            () -> RecordClients.reader(worker.settings().consumerSettings()));
+        } catch (PluginNotFoundException e) {
+            return StateForecast.NONE; // The validation reports it.
+        } catch (
+                KafkaException
+                        e) { // The job may have other rights than the worker, and checks its state again at its start.
+            return StateForecast.unknown(String.valueOf(e.getMessage()));
+        }
     }
 
     @Override

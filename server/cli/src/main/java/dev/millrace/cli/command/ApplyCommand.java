@@ -89,7 +89,7 @@ final class ApplyCommand extends RestCommand {
                 .collect(Collectors.toSet());
         var deployer = new Deployer(client, invocation::progress);
         ApplyRequest request = plan.request(deployment, !invocation.has("skip-topics"), flags);
-        ApplyReport report = deployer.apply(request);
+        ApplyReport report = deployer.apply(request, plan.artifacts());
         return declaration.kind() == Declaration.Kind.PIPELINE ? deployer.withUndeclaredParts(request, report) : report;
     }
 }

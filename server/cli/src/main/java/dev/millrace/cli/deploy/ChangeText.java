@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class ChangeText {
                 if (dryRun || (change.action() == Change.Action.UPDATE && change.outcome() == Change.Outcome.APPLIED)) {
                     lines.addAll(settings(change.settings()));
                 }
+                lines.addAll(JobChangeText.state(change));
             }
         }
         if (!report.differs() && !report.failed()) {
@@ -36,7 +38,10 @@ public final class ChangeText {
     public static List<String> settings(List<Change.Setting> settings) {
         List<String> lines = new ArrayList<>();
         for (Change.Setting setting : settings) {
-            if (Objects.equals(setting.before(), setting.after())) {
+            Optional<List<String>> ofJob = JobChangeText.setting(setting, settings);
+            if (ofJob.isPresent()) {
+                lines.addAll(ofJob.get());
+            } else if (Objects.equals(setting.before(), setting.after())) {
                 lines.add("  ~ " + setting.name() + ": the secret changes");
             } else {
                 lines.addAll(setting("  - ", setting.name(), setting.before()));

@@ -8,6 +8,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
+import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,19 @@ public final class Deployer {
     public Deployer(RestClient client, Consumer<String> progress) {
         this.client = client;
         this.progress = progress;
+    }
+
+    /** Uploads the code that the cluster lacks, except for a dry run, and then applies the request. */
+    public ApplyReport apply(ApplyRequest request, List<Artifact> code) {
+        if (code.isEmpty()) {
+            return apply(request);
+        }
+        CodeUpload upload = CodeUpload.prepare(client, code, progress);
+        if (request.has(ApplyRequest.Flag.DRY_RUN)) {
+            return upload.asIfSent(apply(request));
+        }
+        upload.send();
+        return apply(request);
     }
 
     public ApplyReport apply(ApplyRequest request) {

@@ -1,0 +1,87 @@
+package dev.millrace.pipeline.job;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.worker.answer.StateForecast;
+import dev.millrace.connect.worker.answer.StateForecast.Fate;
+import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.evolution.Continuation;
+import dev.millrace.streams.evolution.StateOutline;
+import dev.millrace.streams.runtime.LastTopology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.errors.InterruptException;
+
+/**
+ * The setting {@value #NAME}, which has a job's {@link StateOutline} as JSON. With it, a worker applies the job's own rule for changed
+ * topologies before the job is deployed, and without its code. Stateless.
+ */
+public final class StateSetting {
+
+    public static final String NAME = "job.state";
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+    private StateSetting() {}
+
+    /** Returns the setting's value. */
+    public static String of(StateOutline outline) {
+        return JSON.valueToTree(outline).toString();
+    }
+
+    /** Compares a config with the job's last start. */
+    static StateForecast forecast(Map<String, String> config, LastTopology last) {
+        String value = config.get(NAME);
+        if (value == null) {
+            return StateForecast.NONE;
+        }
+        try {
+            StateOutline outline = JSON.readValue(value, StateOutline.class);
+            return outline != null && outline.applicationId().equals(config.get(JobConnector.APPLICATION_ID))
+                    ? forecast(last.continueWith(outline))
+                    : unusable();
+        } catch (JsonProcessingException e) {
+            return unusable();
+        } catch (TopologyException e) {
+            return new StateForecast(List.of(), List.of(refusal(e)), List.of());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    static StateForecast forecast(Continuation continuation) {
+        List<StateForecast.Topic> topics = new ArrayList<>();
+        continuation
+                .roles()
+                .forEach(role -> topics.add(new StateForecast.Topic(
+                        role.name(), role.topic(), continuation.continues(role) ? Fate.KEPT : Fate.NEW)));
+        continuation.leftBehind().forEach(topic -> topics.add(new StateForecast.Topic(topic, topic, Fate.LEFT_BEHIND)));
+        try {
+            continuation.check();
+        } catch (TopologyException e) {
+            return new StateForecast(topics, List.of(refusal(e)), List.of());
+        }
+        List<String> empty = continuation.leftWithoutConsent();
+        return new StateForecast(
+                topics,
+                List.of(),
+                empty.isEmpty()
+                        ? List.of()
+                        : List.of(
+                                "the job refuses to start if a topic that it leaves behind gets records before the change: to agree, set "
+                                        + StateOutline.DISCARD_SETTING + "=" + String.join(",", empty)
+                                        + " in the job's config"));
+    }
+
+    private static String refusal(TopologyException cause) {
+        return "the job would refuse to start. " + cause.getMessage();
+    }
+
+    private static StateForecast unusable() {
+        return StateForecast.unknown(NAME + " does not describe this job; deploy the job from its pipeline file");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.millrace.cli.deploy;
+
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.worker.answer.StateForecast;
+import dev.millrace.pipeline.code.CodeFiles;
+import dev.millrace.pipeline.job.StateSetting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Formats the code and the state of a job for a diff. Stateless. */
+final class JobChangeText {
+
+    private JobChangeText() {}
+
+    /** Returns the lines for a setting that a plan derives from the code; empty for other settings. */
+    static Optional<List<String>> setting(Change.Setting setting, List<Change.Setting> all) {
+        return switch (setting.name()) {
+            case CodeFiles.SETTING ->
+                Optional.of(code(CodeFiles.parse(setting.before()), CodeFiles.parse(setting.after())));
+            // A config that another tool has changed may have other digests under the same names.
+            case AbstractJobConnector.CODE ->
+                changes(all, CodeFiles.SETTING) ? Optional.of(List.of()) : Optional.empty();
+            case StateSetting.NAME ->
+                Optional.of(all.size() > 1 ? List.of() : List.of("  ~ the outline of the state changes"));
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean changes(List<Change.Setting> settings, String name) {
+        return settings.stream().anyMatch(setting -> setting.name().equals(name));
+    }
+
+    private static List<String> code(Map<String, String> before, Map<String, String> after) {
+        List<String> lines = new ArrayList<>();
+        before.keySet().stream()
+                .filter(name -> !after.containsKey(name))
+                .forEach(name -> lines.add("  - code: " + name));
+        after.forEach((name, digest) -> {
+            if (!before.containsKey(name)) {
+                lines.add("  + code: " + name);
+            } else if (!digest.equals(before.get(name))) {
+                lines.add("  ~ code: " + name + " changes");
+            }
+        });
+        return lines.isEmpty() ? List.of("  ~ code: the order of the jars changes") : lines;
+    }
+
+    /** Returns a line for each internal topic. A new job has none, unless it finds the state of an earlier one. */
+    static List<String> state(Change change) {
+        if (change.action() == Change.Action.CREATE
+                && change.internalTopics().stream().allMatch(topic -> topic.fate() == StateForecast.Fate.NEW)) {
+            return List.of();
+        }
+        return change.internalTopics().stream()
+                .sorted(Comparator.comparing(StateForecast.Topic::fate))
+                .map(topic -> "  state " + ChangeText.word(topic.fate()).replace('_', ' ') + ": " + topic.name()
+                        + (topic.name().equals(topic.topic()) ? "" : ", in topic " + topic.topic()))
+                .toList();
+    }
+}
