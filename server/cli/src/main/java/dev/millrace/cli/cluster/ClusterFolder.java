@@ -26,14 +26,19 @@ record ClusterFolder(Path path) {
         var stored = new Properties();
         try {
             stored.load(new StringReader(Files.readString(file)));
-            String schemasPort = stored.getProperty("schemas.port");
+            boolean workers = stored.containsKey(portKey(true));
+            String httpPort = stored.getProperty(portKey(workers));
             return Optional.of(new ClusterLayout(
                     Integer.parseInt(stored.getProperty("nodes", "")),
                     Integer.parseInt(stored.getProperty("base.port", "")),
-                    schemasPort == null ? null : Integer.valueOf(schemasPort)));
+                    httpPort == null ? null : new HttpPorts(Integer.parseInt(httpPort), workers)));
         } catch (IllegalArgumentException e) {
             throw new UserError(file + " is damaged: expected the lines nodes=NUMBER and base.port=PORT", e);
         }
+    }
+
+    private static String portKey(boolean workers) {
+        return HttpPorts.word(workers) + ".port";
     }
 
     ClusterLayout requireLayout() throws IOException {
@@ -54,10 +59,11 @@ record ClusterFolder(Path path) {
 
     void store(ClusterLayout layout) throws IOException {
         if (layout().isEmpty()) {
-            String schemas = layout.schemasPort() == null ? "" : "schemas.port=" + layout.schemasPort() + "\n";
+            HttpPorts http = layout.http();
+            String httpPort = http == null ? "" : portKey(http.workers()) + "=" + http.first() + "\n";
             Files.writeString(
                     path.resolve(LAYOUT),
-                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + schemas);
+                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + httpPort);
         }
     }
 

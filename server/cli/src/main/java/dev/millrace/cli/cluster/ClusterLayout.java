@@ -2,7 +2,6 @@ package dev.millrace.cli.cluster;
 
 import dev.millrace.server.UserError;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the roles, ports and settings of a cluster on one machine. Each node has two consecutive ports.
  *
- * @param schemasPort the port of the first node's schema registry, which those of the others follow; null for no registry
+ * @param http null for brokers without a schema registry and a worker
  */
-record ClusterLayout(int nodes, int basePort, @Nullable Integer schemasPort) {
+record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
 
     static final ClusterLayout DEFAULT = new ClusterLayout(3, 9092, null);
 
@@ -26,11 +25,12 @@ record ClusterLayout(int nodes, int basePort, @Nullable Integer schemasPort) {
             throw new UserError(nodes + " nodes from port " + basePort + " need ports above " + PORT_MAX
                     + ": lower --base-port or --nodes");
         }
-        if (schemasPort != null
-                && (schemasPort + (long) nodes - 1 > PORT_MAX
-                        || (schemasPort < basePort + 2 * nodes && basePort < schemasPort + nodes))) {
-            throw new UserError("--schemas-port " + schemasPort + ": expected the first of " + nodes + " ports up to "
-                    + PORT_MAX + ", apart from the nodes' ports " + basePort + " to " + (basePort + 2 * nodes - 1));
+        if (http != null
+                && (http.first() + (long) nodes - 1 > PORT_MAX
+                        || (http.first() < basePort + 2 * nodes && basePort < http.first() + nodes))) {
+            throw new UserError(
+                    http.option() + " " + http.first() + ": expected the first of " + nodes + " ports up to " + PORT_MAX
+                            + ", apart from the nodes' ports " + basePort + " to " + (basePort + 2 * nodes - 1));
         }
     }
 
@@ -51,20 +51,14 @@ record ClusterLayout(int nodes, int basePort, @Nullable Integer schemasPort) {
         return isVoter(id) ? List.of(brokerPort(id), controllerPort(id)) : List.of(brokerPort(id));
     }
 
-    Optional<Integer> schemasPort(int id) {
-        return Optional.ofNullable(schemasPort).map(first -> first + id - 1);
-    }
-
-    private Optional<String> schemaRegistryUrl(int id) {
-        return schemasPort(id).map(port -> "http://" + HOST + ":" + port);
-    }
-
-    /** Returns the addresses of all nodes' schema registries, separated by commas; null for none. */
+    /** Returns the URLs of all nodes, separated by commas; null for none. */
     @Nullable
-    String schemaRegistryUrls() {
-        return schemasPort == null
-                ? null
-                : ids().stream().flatMap(id -> schemaRegistryUrl(id).stream()).collect(Collectors.joining(","));
+    String urls() {
+        return http == null ? null : ids().stream().map(id -> url(http, id)).collect(Collectors.joining(","));
+    }
+
+    private static String url(HttpPorts http, int id) {
+        return "http://" + HOST + ":" + http.of(id);
     }
 
     String address(int id) {
@@ -84,9 +78,7 @@ record ClusterLayout(int nodes, int basePort, @Nullable Integer schemasPort) {
                 "# Further settings may be added. They apply from the node's next start.",
                 "node.id=" + id,
                 "process.roles=" + (isVoter(id) ? "broker,controller" : "broker")
-                        + schemaRegistryUrl(id)
-                                .map(url -> ",schemas\nhttp.listeners=" + url)
-                                .orElse(""),
+                        + (http == null ? "" : "," + http.role() + "\nhttp.listeners=" + url(http, id)),
                 "listeners=PLAINTEXT://" + address(id) + (isVoter(id) ? ",CONTROLLER://" + controllerAddress(id) : ""),
                 "controller.quorum.bootstrap.servers="
                         + ids().stream()

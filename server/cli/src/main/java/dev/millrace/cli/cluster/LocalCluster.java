@@ -9,7 +9,6 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,19 +34,18 @@ public final class LocalCluster {
      *
      * @param nodes null for the number of the existing cluster, or the default
      * @param basePort null for the port of the existing cluster, or the default
-     * @param schemasPort null for the port of the existing cluster, or no schema registry
+     * @param http null for those of the existing cluster, or none
      */
-    public Report start(
-            Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
+    public Report start(Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http)
             throws IOException, InterruptedException {
         if (folder.layout().isEmpty()) {
             // The lock creates the folder, and a refused start must leave none.
             folder.requireUnused();
-            startable(layout(nodes, basePort, schemasPort));
+            startable(layout(nodes, basePort, http));
         }
         Closeable lock = folder.lock();
         try (lock) {
-            ClusterLayout layout = layout(nodes, basePort, schemasPort);
+            ClusterLayout layout = layout(nodes, basePort, http);
             List<LocalNode> stopped = startable(layout);
             folder.store(layout);
             for (LocalNode node : stopped) {
@@ -59,17 +57,17 @@ public final class LocalCluster {
         }
     }
 
-    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort, @Nullable Integer schemasPort)
+    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http)
             throws IOException {
         Optional<ClusterLayout> stored = folder.layout();
         ClusterLayout known = stored.orElse(ClusterLayout.DEFAULT);
         var wanted = new ClusterLayout(
                 nodes == null ? known.nodes() : nodes,
                 basePort == null ? known.basePort() : basePort,
-                schemasPort == null ? known.schemasPort() : schemasPort);
-        if (stored.isPresent() && !Objects.equals(wanted.schemasPort(), known.schemasPort())) {
-            throw new UserError("--schemas-port is for a new cluster: in the server.properties of each node in "
-                    + folder.path() + ", add schemas to process.roles and set http.listeners");
+                http == null ? known.http() : http);
+        if (stored.isPresent() && http != null && !http.equals(known.http())) {
+            throw new UserError(http.option() + " is for a new cluster: in the server.properties of each node in "
+                    + folder.path() + ", add " + http.role() + " to process.roles and set http.listeners");
         }
         if (stored.isPresent() && !wanted.equals(known)) {
             throw new UserError("the cluster in " + folder.path() + " has -n " + known.nodes() + " and --base-port "
@@ -84,7 +82,10 @@ public final class LocalCluster {
         for (int id : layout.ids()) {
             if (folder.node(id).process().isEmpty()) {
                 layout.ports(id).forEach(port -> requireFree(id, port, "--base-port"));
-                layout.schemasPort(id).ifPresent(port -> requireFree(id, port, "--schemas-port"));
+                HttpPorts http = layout.http();
+                if (http != null) {
+                    requireFree(id, http.of(id), http.option());
+                }
                 stopped.add(folder.node(id));
             }
         }
@@ -164,6 +165,13 @@ public final class LocalCluster {
                     node.log().toString()));
         }
         return new LocalReport(
-                folder.path().toString(), layout.bootstrapServers(), layout.schemaRegistryUrls(), members);
+                folder.path().toString(),
+                layout.bootstrapServers(),
+                layout.urls(),
+                Optional.ofNullable(layout.http())
+                        .filter(HttpPorts::workers)
+                        .map(http -> layout.urls())
+                        .orElse(null),
+                members);
     }
 }

@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
  * The processes of a cluster on this machine.
  *
  * @param schemaRegistryUrl null for a cluster without a schema registry
+ * @param workerUrls null for a cluster without workers
  */
 record LocalReport(
         String data,
         String bootstrapServers,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaRegistryUrl,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String workerUrls,
         List<Member> nodes)
         implements Report {
 
@@ -36,7 +38,7 @@ record LocalReport(
         }
         String registry = schemaRegistryUrl == null ? "" : "\nschema registry " + schemaRegistryUrl;
         return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers
-                        + registry)
+                        + registry + (workerUrls == null ? "" : "\nworkers " + workerUrls))
                 .lines()
                 .toList();
     }

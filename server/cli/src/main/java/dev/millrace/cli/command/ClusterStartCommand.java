@@ -1,10 +1,13 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.cli.cluster.HttpPorts;
 import dev.millrace.cli.cluster.Report;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Option;
+import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace cluster start}: starts a cluster on this machine. */
@@ -31,10 +34,18 @@ final class ClusterStartCommand extends ClusterCommand {
                         .get())
                 .addOption(Command.valued(
                         "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."))
-                .addOption(Command.valued(
-                        "schemas-port",
-                        "PORT",
-                        "Runs the schema registry on each node of a new cluster, from this port on, such as 8081."));
+                .addOptionGroup(
+                        new OptionGroup()
+                                .addOption(
+                                        Command.valued(
+                                                "workers-port",
+                                                "PORT",
+                                                "Runs a Connect worker and the schema registry on each node of a new cluster, from this port on, such as 8083."))
+                                .addOption(
+                                        Command.valued(
+                                                "schemas-port",
+                                                "PORT",
+                                                "Runs the schema registry on each node of a new cluster, from this port on, such as 8081.")));
     }
 
     @Override
@@ -42,11 +53,13 @@ final class ClusterStartCommand extends ClusterCommand {
             throws UsageException, IOException, InterruptedException {
         Path launcher = Path.of(System.getProperty("millrace.home", "."), "bin", "millrace")
                 .toAbsolutePath();
+        boolean workers = invocation.has("workers-port");
+        Optional<Integer> httpPort = invocation.number(workers ? "workers-port" : "schemas-port", 1);
         return local(invocation, progress)
                 .start(
                         launcher,
                         invocation.number("nodes", 1).orElse(null),
                         invocation.number("base-port", 1).orElse(null),
-                        invocation.number("schemas-port", 1).orElse(null));
+                        httpPort.map(port -> new HttpPorts(port, workers)).orElse(null));
     }
 }

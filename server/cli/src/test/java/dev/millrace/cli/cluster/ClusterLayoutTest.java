@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,15 @@ class ClusterLayoutTest {
     @ParameterizedTest
     @ValueSource(ints = {40_998, 41_005, 65_534})
     void refuses_ports_for_schemas_that_are_taken_or_too_high(int port) {
-        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, port)).hasMessageStartingWith("--schemas-port " + port);
+        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, new HttpPorts(port, false)))
+                .hasMessageStartingWith("--schemas-port " + port);
+    }
+
+    @Test
+    void gives_each_node_a_worker_on_request() {
+        assertThat(new ClusterLayout(3, 41_000, new HttpPorts(42_000, true))
+                        .settings(2)
+                        .lines())
+                .contains("process.roles=broker,controller,connect", "http.listeners=http://127.0.0.1:42001");
     }
 }

@@ -78,7 +78,8 @@ class LocalClusterTest {
     void refuses_a_port_for_schemas_for_an_existing_cluster() throws Exception {
         start(1);
 
-        assertThatThrownBy(() -> cluster().start(folder.resolve("launcher"), null, null, port + 2))
+        assertThatThrownBy(
+                        () -> cluster().start(folder.resolve("launcher"), null, null, new HttpPorts(port + 2, false)))
                 .hasMessageContainingAll("--schemas-port is for a new cluster", "process.roles");
     }
 
