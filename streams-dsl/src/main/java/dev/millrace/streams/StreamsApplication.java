@@ -2,7 +2,6 @@ package dev.millrace.streams;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.disk.LocalState;
-import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.evolution.StateOutline;
@@ -13,6 +12,7 @@ import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.DslFrontEnd;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
+import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.InputProgress;
 import dev.millrace.streams.runtime.Preloading;
 import dev.millrace.streams.runtime.StreamThread;
@@ -106,13 +106,10 @@ public final class StreamsApplication implements AutoCloseable {
         supervisor.exceptionHandler = handler;
     }
 
-    /**
-     * Has the stores take their memory from a budget that other applications in this process use too, in place of {@code
-     * state.memory.max.bytes}. Call it before {@link #start}.
-     */
-    public void shareMemory(MemoryBudget budget) {
+    /** Sets the services of a process that runs several applications. Call it before {@link #start}. */
+    public void setHosting(Hosting hosting) {
         requireNotStarted();
-        supervisor.sharedMemory = budget;
+        supervisor.hosting = hosting;
     }
 
     /**

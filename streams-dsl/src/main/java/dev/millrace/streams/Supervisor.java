@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication.Event;
 import dev.millrace.streams.config.Settings;
-import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.disk.ProcessIdentity;
 import dev.millrace.streams.errors.MissingTopicException;
 import dev.millrace.streams.errors.StreamsException;
@@ -14,6 +13,7 @@ import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.GlobalState;
 import dev.millrace.streams.runtime.GlobalThread;
+import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.InputWatcher;
 import dev.millrace.streams.runtime.StreamThread;
 import dev.millrace.streams.runtime.TickingClock;
@@ -53,9 +53,7 @@ final class Supervisor implements StreamThread.Listener {
     StateListener stateListener = (newState, oldState) -> {};
     UncaughtExceptionHandler exceptionHandler = UncaughtExceptionHandler.DEFAULT;
     boolean expectsEndOfInput;
-
-    @Nullable
-    MemoryBudget sharedMemory;
+    Hosting hosting = Hosting.NONE;
 
     volatile ApplicationState state = ApplicationState.CREATED;
     volatile @Nullable Throwable failure;
@@ -167,7 +165,7 @@ final class Supervisor implements StreamThread.Listener {
                 frontEnd) {
             become(ApplicationState.REBALANCING);
             Function<FrontEnd, Engine> engines =
-                    front -> new Engine(settings, front, identity.id(), counters, clock, paused::get, sharedMemory);
+                    front -> new Engine(settings, front, identity.id(), counters, clock, paused::get, hosting);
             Map<String, String> renamed = setUpTopics(engines.apply(frontEnd));
             if (renamed != null) {
                 Engine made = engines.apply(frontEnd.withNames(renamed));

@@ -4,9 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The services of the worker for an instance of a job. Warnings that the instance's threads log appear in its status. */
 public interface JobTaskContext {
+
+    /** Returns an id that this instance has on any worker of the group, and no other instance; null on a worker without a group. */
+    @Nullable
+    String instanceId();
 
     /** Returns the address of the worker's cluster. */
     String bootstrapServers();

@@ -47,6 +47,8 @@ record JobFactory(
         held.add(state.use(taskConfig.getOrDefault(AbstractJobConnector.APPLICATION_ID, "")));
         List<String> digests = ConnectorDefinition.list(taskConfig.get(AbstractJobConnector.CODE));
         task.initialize(new WorkerJobContext(
+                // Two runs on one machine may have the same job, with workers that know nothing of each other.
+                config.group().enabled() ? clients.instanceId(owner.task()) : null,
                 config.jobClients(),
                 state,
                 config.schemaRegistryUrl(),

@@ -9,9 +9,9 @@ import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.JobClassLoader;
 import dev.millrace.streams.StreamsApplication;
-import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.StreamThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,11 +57,10 @@ public final class JobTask extends AbstractJobTask {
             StreamsApplication application = built.application();
             meter = new JobMeter(application);
             job = built;
-            if (!config.config().containsKey(StateSettings.MEMORY_MAX_BYTES)) {
-                application.shareMemory(worker.stateMemory(
-                        MemoryBudget.class,
-                        bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory())));
-            }
+            MemoryBudget memory = worker.stateMemory(
+                    MemoryBudget.class,
+                    bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory()));
+            application.setHosting(new Hosting(memory, worker.instanceId()));
             finite = JobConfig.hasFiniteInput(taskConfig);
             if (finite) {
                 application.expectEndOfInput();

@@ -65,16 +65,21 @@ public final class Clients {
     private final TopicLayout topics;
     private final ClientSupplier supplier;
     private final String processId;
+
+    /** The prefix of the transactional ids. No setting has it: two instances with the same id would end each other's transactions. */
+    private final String instanceId;
+
     private final long commitWaitMsMax;
     private final String compression;
 
-    Clients(Settings settings, FrontEnd frontEnd, String processId) {
+    Clients(Settings settings, FrontEnd frontEnd, String processId, Hosting hosting) {
         this.settings = settings;
         this.group = new GroupView(
                 Objects.toString(settings.given().get("application.server"), "").strip());
         this.topics = frontEnd.topics();
         this.supplier = frontEnd.clients();
         this.processId = processId;
+        this.instanceId = settings.applicationId() + "-" + Objects.requireNonNullElse(hosting.instanceId(), processId);
         this.commitWaitMsMax = frontEnd.commitWaitMsMax();
         this.compression = frontEnd.compression();
     }
@@ -208,7 +213,7 @@ public final class Clients {
             config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
             config.put(ProducerConfig.ACKS_CONFIG, "all");
             config.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, timeout.millis());
-            config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, instanceId() + "-" + thread);
+            config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, instanceId + "-" + thread);
         } else {
             config.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         }
@@ -238,15 +243,7 @@ public final class Clients {
 
     public String clientId(String part) {
         String given = settings.clientId();
-        return (given != null ? given : instanceId()) + "-" + part;
-    }
-
-    /**
-     * Returns the transactional id's prefix. Users can't set it: two instances with the same id would end each other's
-     * transactions.
-     */
-    private String instanceId() {
-        return settings.applicationId() + "-" + processId;
+        return (given != null ? given : instanceId) + "-" + part;
     }
 
     /**

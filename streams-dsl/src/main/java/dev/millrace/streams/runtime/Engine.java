@@ -29,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,10 +66,9 @@ public final class Engine {
             Counters counters,
             Clock clock,
             BooleanSupplier paused) {
-        this(settings, frontEnd, processId, counters, clock, paused, null);
+        this(settings, frontEnd, processId, counters, clock, paused, Hosting.NONE);
     }
 
-    /** @param sharedMemory the budget of several applications; null for one from the settings */
     public Engine(
             Settings settings,
             FrontEnd frontEnd,
@@ -78,7 +76,7 @@ public final class Engine {
             Counters counters,
             Clock clock,
             BooleanSupplier paused,
-            @Nullable MemoryBudget sharedMemory) {
+            Hosting hosting) {
         this.paused = paused;
         this.settings = settings;
         this.frontEnd = frontEnd;
@@ -87,13 +85,14 @@ public final class Engine {
         this.watermarkPlan = topics.watermarkPlan();
         this.futureTimestamps = FutureTimestamps.of(topics, inputPlan.time());
         this.processId = processId;
-        this.clients = new Clients(settings, frontEnd, processId);
+        this.clients = new Clients(settings, frontEnd, processId, hosting);
         this.localRoutes = clients.partitionsByHash() ? frontEnd.localRoutes() : List.of();
         this.stateSettings = StateSettings.parse(settings.given());
+        MemoryBudget shared = settings.given().containsKey(StateSettings.MEMORY_MAX_BYTES) ? null : hosting.memory();
         this.state = new StateDirectory(
                 LocalState.folder(settings.stateDir(), settings.applicationId(), processId),
-                sharedMemory != null
-                        ? sharedMemory
+                shared != null
+                        ? shared
                         : new MemoryBudget(
                                 stateSettings.memoryBytesMax(),
                                 Runtime.getRuntime().maxMemory()));

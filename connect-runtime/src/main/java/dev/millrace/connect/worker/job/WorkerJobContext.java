@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The worker's services for one instance of a job. Any thread. */
-public record WorkerJobContext(JobClients clients, JobState state, String schemaRegistryUrl, List<Path> code)
+public record WorkerJobContext(
+        @Nullable String instanceId, JobClients clients, JobState state, String schemaRegistryUrl, List<Path> code)
         implements JobTaskContext {
 
     @Override

@@ -1,0 +1,53 @@
+package dev.millrace.cli.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.client.Status;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.JobFigures;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DescriptionTest {
+
+    private static List<String> describe(Activity.Job job) {
+        var status = new Status(
+                "shop-sales",
+                "job",
+                new Status.Part(null, "RUNNING", "a:1", null),
+                List.of(new Status.Part(0, "RUNNING", "b:1", null)));
+        Map<String, ?> activity = Map.of("flow", new Activity.Flow(100, 20, 4, 5L, null, null), "job", job);
+        Map<String, ?> details = Map.of("lag", 5, "tasks", List.of(Map.of("id", 0, "activity", activity)));
+        return new Description(
+                        "shop-sales",
+                        TargetState.RUNNING,
+                        null,
+                        Map.of(),
+                        status,
+                        new ObjectMapper().valueToTree(details))
+                .lines(false).stream()
+                        .map(line -> line.strip().replaceAll(" {2,}", "|"))
+                        .toList();
+    }
+
+    @Test
+    void an_instance_of_a_job_has_its_dropped_records() {
+        assertThat(describe(
+                        new Activity.Job(JobFigures.Phase.PROCESSING, List.of(), 90, new JobFigures.Dropped(1, 2, 3))))
+                .contains(
+                        "part|state|worker|records|per second|written|late|unmatched|invalid|failed|lag|last progress",
+                        "job|RUNNING|a:1|5",
+                        "instance 0|RUNNING|b:1|100|20|90|1|2|3|4|5");
+    }
+
+    @Test
+    void an_instance_that_waits_names_its_topic() {
+        assertThat(describe(new Activity.Job(
+                        JobFigures.Phase.WAITING, List.of("orders"), 0, new JobFigures.Dropped(0, 0, 0))))
+                .anyMatch(line -> line.startsWith("instance 0|RUNNING (waiting)|"))
+                .contains("waits for the topic orders, which does not exist");
+    }
+}
