@@ -46,6 +46,9 @@ public final class DryRun implements AutoCloseable {
     public List<List<ObjectNode>> preview(Map<String, String> raw, int count, Duration timeout) {
         Map<String, String> config = secrets.resolve(raw);
         Plugin plugin = plugins.connector(config);
+        if (plugin.type() == PluginType.JOB) {
+            throw new ConnectException("A job has no preview: name a source or a sink");
+        }
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             if (plugin.type() == PluginType.SOURCE) {
                 Converters converters = plugins.convertersThatRegisterNothing(config);
