@@ -65,6 +65,7 @@
     <java-websocket.version>1.6.0</java-websocket.version>
     <commons-rng.version>1.7</commons-rng.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <cel.version>0.15.0</cel.version>
     <asm.version>9.9.1</asm.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -398,6 +399,17 @@
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${snakeyaml.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -70,9 +70,25 @@ public final class ConnectorCheck {
         return found;
     }
 
+    /** Returns the configs as a worker shows them: without the secrets that names and the plugins' definitions point to. */
+    public static Map<String, Map<String, String>> masked(
+            WorkerConfig worker, Map<String, Map<String, String>> connectors) {
+        Map<String, Map<String, String>> masked = new LinkedHashMap<>(connectors);
+        withPlugins(worker, plugins -> {
+            try (Secrets secrets = new Secrets(worker, plugins)) {
+                masked.replaceAll((name, config) -> secrets.configs().masked(config));
+            }
+        });
+        return masked;
+    }
+
     private static void withValidator(WorkerConfig worker, Consumer<ConfigValidator> check) {
+        withPlugins(worker, plugins -> withValidator(worker, plugins, check));
+    }
+
+    private static void withPlugins(WorkerConfig worker, Consumer<Plugins> use) {
         try (Plugins plugins = ConnectWorker.discoverPlugins(worker)) {
-            withValidator(worker, plugins, check);
+            use.accept(plugins);
         } catch (ConfigException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
         } catch (IOException e) {

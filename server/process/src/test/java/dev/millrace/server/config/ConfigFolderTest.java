@@ -26,7 +26,8 @@ class ConfigFolderTest {
     Path folder;
 
     static Stream<Path> files() throws IOException {
-        return Files.walk(CONFIG).filter(Files::isRegularFile);
+        // The module pipeline tests its schema.
+        return Files.walk(CONFIG).filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"));
     }
 
     @ParameterizedTest

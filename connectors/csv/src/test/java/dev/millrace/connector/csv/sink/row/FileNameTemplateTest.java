@@ -40,8 +40,8 @@ class FileNameTemplateTest {
                 "a/../{{partition}}-{{start_offset}} | expected a file name below output.path, without '..'",
                 "{{partition}}-{{start_offset}}/ | expected a file name below output.path, without '..'",
                 "{{partition}}-{{start_offset}}-{{hour}} | {{hour}} is unknown; there are {{topic}}, {{partition}},"
-                        + " {{start_offset}}, {{start_offset:padding=true}}, {{timestamp:unit=yyyy-MM-dd}} and"
-                        + " {{field:name=NAME}}"
+                        + " {{start_offset}}, {{start_offset:padding=true}}, {{timestamp:unit=yyyy-MM-dd}},"
+                        + " {{field:name=NAME}} and {{suffix}}"
             })
     void refuses_a_template_that_can_not_work(String template, String reason) {
         assertThatThrownBy(() -> template(template))
