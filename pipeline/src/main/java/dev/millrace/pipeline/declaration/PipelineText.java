@@ -1,16 +1,16 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.connect.secret.LiteralSecrets;
+import java.io.StringWriter;
 import java.util.ArrayList;
-import java.util.function.Function;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.millrace.connect.secret.LiteralSecrets;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.io.StringWriter;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -43,7 +43,10 @@ public final class PipelineText {
         Map<String, Object> file = new LinkedHashMap<>();
         put(file, "name", pipeline.name());
         put(file, "finite", pipeline.finite());
-        put(file, "format", pipeline.format() == Format.UNSET ? null : pipeline.format().text());
+        put(
+                file,
+                "format",
+                pipeline.format() == Format.UNSET ? null : pipeline.format().text());
         put(file, "classpath", pipeline.classPath());
         put(file, "topics", each(pipeline.topics(), PipelineText::topic));
         put(file, "connectors", each(pipeline.connectors(), config -> {
@@ -86,7 +89,10 @@ public final class PipelineText {
     private static Object view(Pipeline.View view) {
         Map<String, Object> keys = new LinkedHashMap<>();
         put(keys, "title", view.title().equals(view.query()) ? null : view.title());
-        put(keys, "connection.url", LiteralSecrets.BY_NAME.replace("connection.url", view.url(), secret -> LiteralSecrets.HIDDEN));
+        put(
+                keys,
+                "connection.url",
+                LiteralSecrets.BY_NAME.replace("connection.url", view.url(), secret -> LiteralSecrets.HIDDEN));
         put(keys, "connection.user", view.user());
         put(keys, "connection.password", view.password() == null ? null : LiteralSecrets.HIDDEN);
         put(keys, "query", view.query());
@@ -114,7 +120,8 @@ public final class PipelineText {
             return new MappingNode(Tag.MAP, entries, FlowStyle.BLOCK);
         }
         if (value instanceof List<?> list) {
-            return new SequenceNode(Tag.SEQ, list.stream().map(PipelineText::node).toList(), FlowStyle.BLOCK);
+            return new SequenceNode(
+                    Tag.SEQ, list.stream().map(PipelineText::node).toList(), FlowStyle.BLOCK);
         }
         return scalar(Variables.escape(value.toString()).replace("$" + DATA_DIR, DATA_DIR));
     }
@@ -126,7 +133,8 @@ public final class PipelineText {
         if (text.chars().anyMatch(c -> c != '\n' && Character.isISOControl(c))) {
             style = ScalarStyle.DOUBLE_QUOTED;
         }
-        boolean isPlain = style == ScalarStyle.PLAIN && Set.of(Tag.INT, Tag.FLOAT, Tag.BOOL).contains(type);
+        boolean isPlain = style == ScalarStyle.PLAIN
+                && Set.of(Tag.INT, Tag.FLOAT, Tag.BOOL).contains(type);
         return new ScalarNode(isPlain ? type : Tag.STR, text, null, null, style);
     }
 }

@@ -45,12 +45,15 @@ class JsonSchemaTest {
     @ParameterizedTest
     @EnumSource
     void has_the_keys_of_the_reader_each_with_a_description(PipelineKeys keys) {
-        JsonNode map = keys == PipelineKeys.FILE ? tree : tree.at("/definitions/" + keys.name().toLowerCase(Locale.ROOT));
+        JsonNode map = keys == PipelineKeys.FILE
+                ? tree
+                : tree.at("/definitions/" + keys.name().toLowerCase(Locale.ROOT));
 
         assertThat(map.get("additionalProperties").asBoolean(true)).isFalse();
         assertThat(map.get("properties").fieldNames()).toIterable().containsExactlyElementsOf(keys.names());
         assertThat(map.get("properties")).allSatisfy(property -> {
-            JsonNode described = property.has("$ref") ? tree.at(property.get("$ref").asText().substring(1)) : property;
+            JsonNode described =
+                    property.has("$ref") ? tree.at(property.get("$ref").asText().substring(1)) : property;
             assertThat(described.path("description").asText()).endsWith(".");
         });
     }
@@ -59,8 +62,10 @@ class JsonSchemaTest {
         List<Path> found = new ArrayList<>();
         for (String folder : List.of("config/pipelines", "docs", "examples")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
-                files.filter(file -> file.toString().endsWith(".yaml") && !ROOT.relativize(file).toString().contains("target"))
-                        .filter(file -> TextFile.read(file).lines().anyMatch(line -> line.matches("(sources|connectors):.*")))
+                files.filter(file -> file.toString().endsWith(".yaml")
+                                && !ROOT.relativize(file).toString().contains("target"))
+                        .filter(file ->
+                                TextFile.read(file).lines().anyMatch(line -> line.matches("(sources|connectors):.*")))
                         .forEach(found::add);
             }
         }

@@ -1,18 +1,19 @@
 package dev.millrace.cli.command;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.DefaultRegistry;
-import java.util.List;
-import dev.millrace.connect.secret.LiteralSecrets;
-import java.util.Map;
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.server.UserError;
-import dev.millrace.connect.worker.WorkerConfig;
-import static java.util.Objects.requireNonNull;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace explain}: prints the topics and plain connectors that a pipeline's sources and sinks stand for. */
@@ -75,7 +76,8 @@ final class ExplainCommand extends ResultCommand {
         }
         if (pipeline.connectors().values().stream()
                 .anyMatch(config -> DefaultRegistry.AVRO_CONVERTER.equals(config.get(WorkerConfig.VALUE_CONVERTER))
-                        && !config.containsKey(WorkerConfig.VALUE_CONVERTER + "." + WorkerConfig.SCHEMA_REGISTRY_URL))) {
+                        && !config.containsKey(
+                                WorkerConfig.VALUE_CONVERTER + "." + WorkerConfig.SCHEMA_REGISTRY_URL))) {
             notes.add("note: Kafka Connect has no schema registry of its own: set schema.registry.url, or format: json,"
                     + " at the top of the file");
         }
