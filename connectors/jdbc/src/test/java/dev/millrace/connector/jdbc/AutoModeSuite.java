@@ -111,6 +111,7 @@ abstract class AutoModeSuite extends SourceFixture {
         assertThat(errors("table.patterns=notes", "poll.interval.ms=10")).contains("cursor.column.name: is missing");
         assertThat(errors("table.patterns=", "pk.fields=nute")).contains("column 'nute': did you mean note?");
         assertThat(errors("cursor.column.name=chnged")).contains("column 'chnged': did you mean changed?");
+        assertThat(errors("required.columns=nte")).contains("has no column 'nte'; choose one of");
     }
 
     @Test

@@ -215,6 +215,11 @@ public final class CsvSinkConfig {
         return fileName;
     }
 
+    /** Returns whether a file may give way to that of a new topic. */
+    boolean replaces(Path file) {
+        return settings.getBoolean(Settings.REPLACE) && fileName.isPlain(file.toString());
+    }
+
     boolean compresses() {
         return choice(Settings.COMPRESSION).equals("GZIP");
     }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.sink;
 
 import dev.millrace.connector.csv.sink.row.RowPrinter;
+import dev.millrace.connector.values.TopicIds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,12 +69,13 @@ public final class CsvSinkTask extends SinkTask {
     public void open(Collection<TopicPartition> assigned) {
         CsvSinkConfig started = Objects.requireNonNull(config, "the task is not started");
         RefusedRecords refused = new RefusedRecords(context.errantRecordReporter());
+        Map<String, String> topicIds = TopicIds.of(assigned, context);
         for (TopicPartition partition : assigned) {
             PartitionFiles files = new PartitionFiles(
                     started, partition, owner, refused, Objects.requireNonNull(printer), clockMs, opener);
             long readFrom;
             try {
-                readFrom = files.open();
+                readFrom = files.open(topicIds.get(partition.topic()));
             } catch (IOException e) {
                 throw DiskProblem.explain(e, started.output());
             }

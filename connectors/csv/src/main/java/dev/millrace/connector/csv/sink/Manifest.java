@@ -11,25 +11,37 @@ import org.jspecify.annotations.Nullable;
  * one are completed after a crash.
  *
  * @param owner the task that writes the partition; a task that has lost it can finish no more files
+ * @param topicId null if the worker has not told it
  * @param next the offset after the last record in a finished file
  * @param timestamp of that record, which distinguishes a topic from another one of the same name; null when unknown
  * @param moves the files that were finished last
  */
-record Manifest(String owner, long next, @Nullable Long timestamp, List<Move> moves) {
+record Manifest(
+        String owner,
+        @Nullable String topicId,
+        long next,
+        @Nullable Long timestamp,
+        List<Move> moves) {
 
     /** A file's temporary and final path, relative to the output folder. */
     record Move(Path temporary, Path target) {}
 
-    static final Manifest EMPTY = new Manifest("", 0, null, List.of());
+    static final Manifest EMPTY = new Manifest("", null, 0, null, List.of());
 
     private static final String OWNER = "owner";
+    private static final String TOPIC_ID = "topic.id";
     private static final String NEXT = "next.offset";
     private static final String TIMESTAMP = "last.timestamp";
     private static final String TEMPORARY = "file.%d.temporary";
     private static final String TARGET = "file.%d.name";
 
-    Manifest ownedBy(String task) {
-        return new Manifest(task, next, timestamp, moves);
+    Manifest ownedBy(String task, @Nullable String id) {
+        return new Manifest(task, id, next, timestamp, moves);
+    }
+
+    /** Returns whether the topic was deleted and created again since. */
+    boolean isOfOtherTopic(@Nullable String id) {
+        return topicId != null && id != null && !topicId.equals(id);
     }
 
     /** Returns the offset to read from: that of the last written record, if it can be recognised. */
@@ -40,6 +52,9 @@ record Manifest(String owner, long next, @Nullable Long timestamp, List<Move> mo
     Properties toProperties() {
         Properties properties = new Properties();
         properties.setProperty(OWNER, owner);
+        if (topicId != null) {
+            properties.setProperty(TOPIC_ID, topicId);
+        }
         properties.setProperty(NEXT, Long.toString(next));
         if (timestamp != null) {
             properties.setProperty(TIMESTAMP, Long.toString(timestamp));
@@ -63,6 +78,7 @@ record Manifest(String owner, long next, @Nullable Long timestamp, List<Move> mo
         String timestamp = properties.getProperty(TIMESTAMP);
         return new Manifest(
                 required(properties, OWNER),
+                properties.getProperty(TOPIC_ID),
                 Long.parseLong(required(properties, NEXT)),
                 timestamp == null ? null : Long.valueOf(timestamp),
                 List.copyOf(moves));

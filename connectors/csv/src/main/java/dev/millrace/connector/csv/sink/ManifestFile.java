@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the {@link Manifest} of a topic partition below the output folder. Changes run under a file lock and only from the
@@ -79,12 +81,24 @@ final class ManifestFile {
         }
     }
 
-    /** Takes the partition over, and completes the moves of the last manifest. */
-    Manifest claim(String owner) throws IOException {
+    /**
+     * Takes the partition over, and completes the moves of the last manifest. A topic that was created again is written from its beginning.
+     *
+     * @param replaceable tells the files of the earlier topic that are deleted then
+     */
+    Manifest claim(String owner, @Nullable String topicId, Predicate<Path> replaceable) throws IOException {
         return locked(() -> {
             Manifest last = read();
             completeMoves(last);
-            Manifest mine = last.ownedBy(owner);
+            if (last.isOfOtherTopic(topicId)) {
+                for (Manifest.Move move : last.moves()) {
+                    if (replaceable.test(move.target())) {
+                        Files.deleteIfExists(output.resolve(move.target()));
+                    }
+                }
+                last = Manifest.EMPTY;
+            }
+            Manifest mine = last.ownedBy(owner, topicId);
             write(mine);
             return mine;
         });
@@ -115,7 +129,7 @@ final class ManifestFile {
     void reset(long offset) throws IOException {
         locked(() -> {
             completeMoves(read());
-            Manifest reset = new Manifest("", offset, null, List.of());
+            Manifest reset = new Manifest("", null, offset, null, List.of());
             write(reset);
             return reset;
         });

@@ -66,6 +66,7 @@ final class PartitionFiles {
     private long activeNext;
 
     private Manifest manifest = Manifest.EMPTY;
+    private @Nullable String topicId;
     private boolean isClaimed;
     private boolean isFirst = true;
     private boolean isFinishing;
@@ -103,10 +104,13 @@ final class PartitionFiles {
     /**
      * Continues after the finished files.
      *
+     * @param id of the topic; null if the worker does not tell it
      * @return the offset to read from, or -1 when nothing has been written
      */
-    long open() throws IOException {
-        manifest = manifests.read();
+    long open(@Nullable String id) throws IOException {
+        topicId = id;
+        Manifest stored = manifests.read();
+        manifest = stored.isOfOtherTopic(id) ? Manifest.EMPTY : stored;
         next = manifest.next();
         try {
             claim();
@@ -121,7 +125,7 @@ final class PartitionFiles {
 
     private void claim() throws IOException {
         if (!isClaimed) {
-            manifest = manifests.claim(owner);
+            manifest = manifests.claim(owner, topicId, config::replaces);
             next = manifest.next();
             lastTimestamp = manifest.timestamp();
             isClaimed = true;
@@ -271,7 +275,7 @@ final class PartitionFiles {
             file.complete();
             moves.add(file.move());
         }
-        Manifest finished = new Manifest(owner, next, lastTimestamp, List.copyOf(moves));
+        Manifest finished = new Manifest(owner, topicId, next, lastTimestamp, List.copyOf(moves));
         manifests.replace(manifest, finished);
         manifest = finished;
         open.clear();
@@ -293,7 +297,7 @@ final class PartitionFiles {
         if (isClaimed && open.isEmpty() && (next > manifest.next() || isFarBehind)) {
             lastTimestamp = delivered > next ? null : lastTimestamp;
             next = Math.max(next, delivered);
-            Manifest passed = new Manifest(owner, next, lastTimestamp, List.of());
+            Manifest passed = new Manifest(owner, topicId, next, lastTimestamp, List.of());
             manifests.replace(manifest, passed);
             manifest = passed;
         }

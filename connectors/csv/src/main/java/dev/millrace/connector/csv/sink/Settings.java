@@ -13,6 +13,7 @@ final class Settings {
 
     static final String OUTPUT_PATH = "output.path";
     static final String FILE_NAME = "file.name.template";
+    static final String REPLACE = "file.replace";
     static final String COMPRESSION = "file.compression.type";
     static final String MAX_RECORDS = "file.max.records";
     static final String MAX_BYTES = "file.max.bytes";
@@ -49,6 +50,12 @@ final class Settings {
                     Importance.HIGH,
                     "The names of files, with folders if you like. Variables: {{topic}}, {{partition}}, {{start_offset}} (of the"
                             + " file's first record), {{timestamp:unit=yyyy-MM-dd}} (the record's time), {{field:name=NAME}}, and {{suffix}} (partition and offset, unless the name is free without them).")
+            .define(
+                    REPLACE,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    Importance.LOW,
+                    "Whether the connector deletes its last file when the topic was created again, if that file has the name without {{suffix}}.")
             .define(
                     COMPRESSION,
                     ConfigDef.Type.STRING,

@@ -52,6 +52,34 @@ class CsvSinkTaskTest {
         }
 
         @Test
+        void a_topic_that_was_created_again_replaces_the_one_file_on_request() {
+            for (String id : List.of("first", "second")) {
+                worker.topicIds = Map.of("orders", id);
+                CsvSinkTask task = worker.start(SETTINGS[0], SETTINGS[1], "file.replace", "true");
+                assertThat(worker.rewinds).isEmpty();
+                task.put(List.of(SinkWorker.record(0, id)));
+                SinkWorker.close(task);
+            }
+            assertThat(worker.files()).containsExactly(Map.entry("out.csv", "value\nsecond\n"));
+
+            worker.topicIds = Map.of("orders", "third");
+            assertThatThrownBy(() -> worker.start(SETTINGS).put(records(0, 1))).hasMessageContaining("is not replaced");
+            assertThat(worker.files()).containsExactly(Map.entry("out.csv", "value\nsecond\n"));
+        }
+
+        @Test
+        void a_topic_that_was_created_again_replaces_none_of_several_files() {
+            worker.topicIds = Map.of("orders", "first");
+            worker.start(SETTINGS).put(records(0, 4));
+            worker.topicIds = Map.of("orders", "second");
+
+            assertThatThrownBy(() -> worker.start(SETTINGS[0], SETTINGS[1], "file.replace", "true")
+                            .put(records(0, 1)))
+                    .hasMessageContaining("is not replaced");
+            assertThat(worker.files()).hasSize(2);
+        }
+
+        @Test
         void the_file_of_another_program_is_refused() throws IOException {
             Files.writeString(Files.createDirectories(worker.output).resolve("out.csv"), "mine");
             assertThatThrownBy(() -> CsvSinkConfig.check(

@@ -23,7 +23,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** The worker of a sink task, with a clock that tests move, and the folder that the task writes to. */
-final class SinkWorker implements SinkTaskContext {
+public final class SinkWorker implements SinkTaskContext {
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -31,6 +31,7 @@ final class SinkWorker implements SinkTaskContext {
     final Map<TopicPartition, Long> rewinds = new HashMap<>();
     final List<String> reasons = new ArrayList<>();
     long nowMs;
+    Map<String, String> topicIds = Map.of();
     FileCreator.Opener opener = FileCreator.Opener.DISK;
     private final boolean tolerant;
 
@@ -130,6 +131,11 @@ final class SinkWorker implements SinkTaskContext {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The task finds this method by its name, as in Millrace's worker. */
+    public Map<String, String> topicIds(Set<String> topics) {
+        return topicIds;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.values.TopicIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -77,7 +77,10 @@ public final class DatabaseCheck {
             throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
         }
         config.topics.of(selected, config.tables);
-        if (!selected.isEmpty() && (config.isIncremental() || !keyFields().isEmpty())) {
+        if (!selected.isEmpty()
+                && (config.isIncremental()
+                        || !keyFields().isEmpty()
+                        || !requiredColumns().isEmpty())) {
             checkColumns(selected.stream()
                     .map(table -> planner(table, relations.ofTable(table.name())))
                     .toList());
@@ -90,6 +93,7 @@ public final class DatabaseCheck {
         boolean hasKeyFields = false;
         for (ScanPlanner planner : planners) {
             planner.plan(Instant.EPOCH);
+            requireColumns(planner.relation());
             planner.relation().columns().stream().map(ResultColumn::name).forEach(columns::add);
             following.add(planner.following());
             hasKeyFields |= planner.hasKeyFields();
@@ -111,6 +115,21 @@ public final class DatabaseCheck {
                     "is missing, and no table has a number as its primary key to find new rows by; name the column with the"
                             + " time of a row's last change");
         }
+    }
+
+    private void requireColumns(Relation relation) {
+        List<String> names = relation.columns().stream().map(ResultColumn::name).toList();
+        for (String column : requiredColumns()) {
+            if (!names.contains(column)) {
+                throw new SettingException(
+                        SourceSettings.REQUIRED_COLUMNS,
+                        Printable.line(relation + " has no column '" + column + "'; choose one of " + names));
+            }
+        }
+    }
+
+    private List<String> requiredColumns() {
+        return config.getList(SourceSettings.REQUIRED_COLUMNS);
     }
 
     private List<String> keyFields() {

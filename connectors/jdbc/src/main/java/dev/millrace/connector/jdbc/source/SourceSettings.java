@@ -46,6 +46,7 @@ public final class SourceSettings {
     static final String TOPIC_FORMAT = "topic.name.format";
     static final String TABLE_HEADER = "table.name.header";
     static final String PK_MODE = "pk.mode";
+    static final String REQUIRED_COLUMNS = "required.columns";
     static final String PK_FIELDS = "pk.fields";
     static final String NUMERIC_MAPPING = "numeric.mapping";
     static final String GRANULARITY = "timestamp.granularity";
@@ -246,6 +247,12 @@ public final class SourceSettings {
                         List.of(),
                         Importance.MEDIUM,
                         "Stands in for a missing primary key, as of a view or query: columns that are unique together and never null.")
+                .define(
+                        REQUIRED_COLUMNS,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        Importance.LOW,
+                        "In the mode auto, validation refuses a table without exactly these columns, such as those that transforms read.")
                 .define(
                         NUMERIC_MAPPING,
                         ConfigDef.Type.STRING,

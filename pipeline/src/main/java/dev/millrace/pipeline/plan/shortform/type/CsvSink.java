@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform.type;
 
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
+import dev.millrace.pipeline.plan.Input;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ final class CsvSink implements SinkType {
             // One file for each topic. The end of a run finishes it; on workers, which know no end, a pause does.
             draft.set("rotate.interval.ms", Long.toString(TimeUnit.DAYS.toMillis(1)));
             draft.set("rotate.idle.ms", "30000");
+            draft.set("file.replace", "true");
         }
         draft.set("csv.keep.formulas", "true");
     }

@@ -115,6 +115,11 @@ final class JdbcSource implements SourceType {
     }
 
     @Override
+    public void requireColumn(String column, Place origin, Draft draft) {
+        draft.add("required.columns", column, origin);
+    }
+
+    @Override
     public boolean ends(Map<String, String> config) {
         return config.getOrDefault(POLL_INTERVAL, "").strip().equals("-1");
     }

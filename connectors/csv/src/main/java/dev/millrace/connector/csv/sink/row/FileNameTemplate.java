@@ -31,6 +31,7 @@ public final class FileNameTemplate {
             + " {{timestamp:unit=yyyy-MM-dd}}, {{field:name=NAME}} and {{suffix}}";
 
     private static final String SUFFIX = "suffix";
+    private static final Pattern WRITTEN_SUFFIX = Pattern.compile("-[0-9]+-[0-9]{20}");
 
     /** The widths that other file sinks use. */
     private static final String PADDED_OFFSET = "%020d";
@@ -173,8 +174,18 @@ public final class FileNameTemplate {
 
     /** Returns the name without its suffix. Only the first partition may use it, so that no two tasks choose it. */
     public Optional<String> plainName(SinkRecord first) throws RecordException {
-        boolean mayOmit = variables.contains(SUFFIX) && !variables.contains("start_offset");
-        return mayOmit && !isReplayed(first) && partition(first) == 0 ? Optional.of(group(first)) : Optional.empty();
+        return mayOmitSuffix() && !isReplayed(first) && partition(first) == 0
+                ? Optional.of(group(first))
+                : Optional.empty();
+    }
+
+    /** Returns whether this template has made a name without its suffix. */
+    public boolean isPlain(String name) {
+        return mayOmitSuffix() && !WRITTEN_SUFFIX.matcher(name).find();
+    }
+
+    private boolean mayOmitSuffix() {
+        return variables.contains(SUFFIX) && !variables.contains("start_offset");
     }
 
     /** Returns the name of the first file, if it is the same for all records. */

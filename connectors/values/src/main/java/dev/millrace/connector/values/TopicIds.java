@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.sink;
+package dev.millrace.connector.values;
 
 import java.lang.reflect.InvocationTargetException;
 import java.util.Collection;
@@ -11,12 +11,12 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** Asks the worker for the ids of topics. Connect's API lacks them, so a worker's context may add a method {@code topicIds}. */
-final class TopicIds {
+public final class TopicIds {
 
     private TopicIds() {}
 
     /** Returns the ids that the worker knows, by the topics' names. */
-    static Map<String, String> of(Collection<TopicPartition> partitions, SinkTaskContext context) {
+    public static Map<String, String> of(Collection<TopicPartition> partitions, SinkTaskContext context) {
         Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         try {
             Map<?, ?> answer = (Map<?, ?>)
