@@ -39,7 +39,8 @@ final class MillraceProcess implements AutoCloseable {
                 "-Xmx512m",
                 "-Dmillrace.home=" + home,
                 "-Dmillrace.plugin.path=" + home.resolve("connectors/csv/target/plugins") + ","
-                        + home.resolve("connectors/jdbc/target/plugins"),
+                        + home.resolve("connectors/jdbc/target/plugins") + ","
+                        + home.resolve("schemas/converter/target/plugins"),
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.millrace.server.Main"));
