@@ -47,7 +47,7 @@ final class ClaimRules {
                                 + " and "
                                 + (owner == null ? "connector " + other : "pipeline " + owner + " (" + other + ")")
                                 + " would both write " + (topic.endsWith(ANY) ? "the topics " : "topic ") + topic
-                                + ": change the source's topic: or the job's output, or run millrace delete "
+                                + ": give the source or job another topic, or run millrace delete "
                                 + other));
     }
 
