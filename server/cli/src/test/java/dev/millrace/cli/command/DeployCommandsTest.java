@@ -155,11 +155,9 @@ class DeployCommandsTest {
     }
 
     @Test
-    void a_pipeline_gets_its_topics_and_a_note_about_its_jobs() throws IOException {
-        Files.writeString(
-                folder.resolve("pipeline.yaml"),
-                "variables: {n: 2}\ntopics: {made: {partitions: '${n}'}}\njobs: {count: {class: C}}");
-        assertThat(run(0, "apply @")).contains("create topic made: done", "not deployed", "--only count");
+    void a_pipeline_gets_its_topics() throws IOException {
+        Files.writeString(folder.resolve("pipeline.yaml"), "variables: {n: 2}\ntopics: {made: {partitions: '${n}'}}");
+        assertThat(run(0, "apply @")).contains("create topic made: done");
         run(0, "diff @ --exit-code");
         assertThat(run(1, "apply @ --set n=3")).contains("has 2 partitions");
     }

@@ -8,9 +8,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,6 +60,14 @@ class KafkaWorkerTest {
                 .execute((command + " --url me:sesame@127.0.0.1:"
                                 + worker.getAddress().getPort())
                         .split(" "));
+    }
+
+    @Test
+    void a_pipeline_gets_a_note_about_its_jobs(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("pipeline.yaml"), "jobs: {count: {class: C}}");
+
+        assertThat(run("apply " + folder)).isZero();
+        assertThat(out.toString()).contains("not deployed", "--only count");
     }
 
     @ParameterizedTest
