@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the sections of a pipeline file whose variables are filled in. */
@@ -201,7 +202,7 @@ final class Sections {
             String query = entry.get("query").requiredText("write the SELECT statement to print");
             var view = new Pipeline.View(
                     Objects.requireNonNullElse(entry.get("title").text(), query),
-                    entry.get("connection.url").requiredText("copy the URL of the sink"),
+                    databaseOf(entry.get("connection.url"), shortForm),
                     entry.get("connection.user").text(),
                     entry.get("connection.password").text(),
                     query,
@@ -217,6 +218,18 @@ final class Sections {
             views.add(view);
         }
         return List.copyOf(views);
+    }
+
+    /** Returns the URL of a query. The default is the only database under {@code sinks}. */
+    private static String databaseOf(Entry url, Pipeline.ShortForm shortForm) {
+        List<String> databases = shortForm.sinks().stream()
+                .flatMap(sink -> Stream.ofNullable(sink.endpoint().url()))
+                .filter(address -> address.startsWith("jdbc:"))
+                .distinct()
+                .toList();
+        return url.isAbsent() && databases.size() == 1
+                ? databases.get(0)
+                : url.requiredText("copy the URL of the sink");
     }
 
     private List<Entry> parts(String section, String example) {

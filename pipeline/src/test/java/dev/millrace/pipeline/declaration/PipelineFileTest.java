@@ -72,6 +72,16 @@ class PipelineFileTest {
         assertThatThrownBy(() -> resolve(file.formatted(1))).hasMessageContaining("needs a sink");
     }
 
+    @Test
+    void a_query_needs_no_url_if_the_sinks_have_one_database() throws IOException {
+        String file = "{sinks: {a: {url: 'jdbc:h2:a'}, b: {url: '%s'}}, show: [{query: SELECT 1}]}";
+
+        assertThat(resolve(file.formatted("http://search")).show())
+                .extracting(Pipeline.View::url)
+                .containsExactly("jdbc:h2:a");
+        assertThatThrownBy(() -> resolve(file.formatted("jdbc:h2:b"))).hasMessageEndingWith("copy the URL of the sink");
+    }
+
     @Nested
     class A_complete_file {
 
