@@ -19,7 +19,10 @@ final class QueryView {
     private static final int ROWS_MAX = 50;
 
     /** The standard's, H2's for an empty database, PostgreSQL's. */
-    private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
+    private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42S04", "42P01");
+
+    /** H2's state for a table that exists in another letter case. */
+    private static final String OTHER_CASE = "42S03";
 
     private final ClassLoader drivers;
 
@@ -53,7 +56,9 @@ final class QueryView {
                     e.getSQLState())) { // No record has reached the sink, so the table does not exist.
                 return "  nothing: no table was made\n";
             }
-            String reason = String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
+            String reason = OTHER_CASE.equals(e.getSQLState())
+                    ? "the table's name has another letter case: put the names of tables and columns in double quotes"
+                    : String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
             throw new UserError("show: '" + view.query() + "' failed on " + shown(view.url()) + ": " + reason, e);
         }
     }
