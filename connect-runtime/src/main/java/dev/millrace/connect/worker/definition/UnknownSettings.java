@@ -68,11 +68,18 @@ public final class UnknownSettings {
     public SortedMap<String, Remark> in(Map<String, String> config) {
         SortedMap<String, Remark> remarks = new TreeMap<>();
         for (String setting : config.keySet()) {
-            if (!known.contains(setting) && !isForTopics(setting)) {
+            if (!known.contains(setting) && !isForTopics(setting) && !isReadByDebezium(setting, config)) {
                 remark(setting).ifPresent(remark -> remarks.put(setting, remark));
             }
         }
         return remarks;
+    }
+
+    /** Debezium's transformations read this setting without declaring it. Without it, a null becomes its column's default. */
+    private static boolean isReadByDebezium(String setting, Map<String, String> config) {
+        String name = ".replace.null.with.default";
+        return setting.endsWith(name)
+                && config.getOrDefault(setting.replace(name, ".type"), "").startsWith("io.debezium.");
     }
 
     /** Returns whether a setting is one of those that Kafka Connect has ignored since its release 3.0. */

@@ -89,6 +89,14 @@ class UnknownSettingsTest {
     }
 
     @Test
+    void exclude_the_setting_that_keeps_the_nulls_of_debezium() {
+        assertThat(CHECK.in(Map.of(
+                        "transforms.unwrap.type", "io.debezium.transforms.ExtractNewRecordState",
+                        "transforms.unwrap.replace.null.with.default", "false")))
+                .doesNotContainKey("transforms.unwrap.replace.null.with.default");
+    }
+
+    @Test
     void of_another_transformation_are_mistakes_that_list_its_own_settings() {
         assertThat(remark("transforms.route.color"))
                 .isEqualTo(new UnknownSettings.Remark(
