@@ -28,6 +28,7 @@
     <module>server</module>
     <module>examples/twitter-trending</module>
     <module>distribution</module>
+    <module>examples/tests</module>
   </modules>
 
   <properties>

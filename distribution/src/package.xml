@@ -50,6 +50,15 @@
       <outputDirectory>config</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>../examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <excludes>
+        <exclude>tests/**</exclude>
+        <exclude>twitter-trending/**</exclude>
+        <exclude>**/data/**</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
       <directory>../examples/twitter-trending</directory>
       <outputDirectory>examples/twitter-trending</outputDirectory>
       <includes>

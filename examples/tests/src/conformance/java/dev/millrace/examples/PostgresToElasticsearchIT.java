@@ -1,0 +1,126 @@
+package dev.millrace.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.testing.ChildProcess;
+import dev.millrace.testing.FreePorts;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs Debezium from the repositories in Maven's settings. The test takes the place of {@code psql} and {@code curl}. */
+@Tag("long")
+class PostgresToElasticsearchIT {
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+    /** Debezium writes a moment in UTC, with six digits after the second. */
+    private static final String ROWS = """
+            SELECT to_jsonb(products)
+                || jsonb_build_object('updated_at', to_char(updated_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'))
+            FROM products
+            """;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final URI elasticsearch = URI.create("http://127.0.0.1:" + FreePorts.next());
+
+    @Test
+    void the_documents_equal_the_rows_after_inserts_updates_and_deletes(@TempDir Path folder) throws Exception {
+        try (ChildProcess node = startElasticsearch(folder);
+                EmbeddedPostgres postgres = startPostgres();
+                Handle shop = createShop(postgres);
+                var terminal = new Terminal(folder)) {
+            Path example = terminal.resolve("examples/postgres-to-elasticsearch");
+            Readme readme = Readme.of(example);
+            String variables = " --set port=" + postgres.getPort() + " --set elasticsearch=" + elasticsearch;
+            execute(shop, example.resolve("shop.sql"));
+            terminal.run(readme.command("bin/millrace plugin install .*"));
+            await().ignoreException(ConnectException.class)
+                    .until(() -> get("/_cluster/health").contains("green"));
+
+            Command pipeline = terminal.start(readme.command("bin/millrace run .*") + variables);
+            pipeline.awaitResult(() -> assertThat(documents()).isNotEmpty().isEqualTo(rows(shop)));
+            execute(shop, example.resolve("changes.sql"));
+            pipeline.awaitResult(() -> assertThat(documents()).isEqualTo(rows(shop)));
+
+            String path = readme.command("curl .*").replace("curl localhost:9200", "");
+            assertThat(get(path)).isEqualTo(readme.outputs().get(0).strip());
+        }
+    }
+
+    /** Starts a real node, with the main class from the connector's tests. */
+    private ChildProcess startElasticsearch(Path folder) throws IOException, ClassNotFoundException {
+        Path data = Files.createDirectory(folder.resolve("elasticsearch"));
+        return new ChildProcess(
+                data.resolve("node.log"),
+                ChildProcess.java(
+                        Class.forName("org.elasticsearch.node.TestNode"),
+                        data.toString(),
+                        String.valueOf(elasticsearch.getPort())));
+    }
+
+    private static EmbeddedPostgres startPostgres() throws IOException {
+        return EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofSeconds(60))
+                .setServerConfig("listen_addresses", "127.0.0.1")
+                .setServerConfig("unix_socket_directories", "")
+                .setServerConfig("wal_level", "logical")
+                .setLocaleConfig("locale", "C")
+                .start();
+    }
+
+    private static Handle createShop(EmbeddedPostgres postgres) {
+        Jdbi.create(postgres.getPostgresDatabase()).useHandle(server -> server.execute("CREATE DATABASE shop"));
+        return Jdbi.open(postgres.getDatabase("postgres", "shop"));
+    }
+
+    private static void execute(Handle database, Path script) throws IOException, SQLException {
+        try (var statement = database.getConnection().createStatement()) {
+            statement.execute(Files.readString(script));
+        }
+    }
+
+    /** Returns PostgreSQL's own JSON of each row, by its key. */
+    private static Map<String, JsonNode> rows(Handle shop) throws IOException {
+        Map<String, JsonNode> rows = new HashMap<>();
+        for (String json : shop.select(ROWS).mapTo(String.class).list()) {
+            JsonNode row = JSON.readTree(json);
+            rows.put(row.get("id").asText(), row);
+        }
+        return rows;
+    }
+
+    /** Returns each document by its id; none while the index is missing. */
+    private Map<String, JsonNode> documents() throws IOException, InterruptedException {
+        Map<String, JsonNode> documents = new HashMap<>();
+        for (JsonNode hit : JSON.readTree(get("/products/_search?size=100")).at("/hits/hits")) {
+            documents.put(hit.get("_id").asText(), hit.get("_source"));
+        }
+        return documents;
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(elasticsearch.resolve(path));
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+    }
+}

@@ -1,0 +1,26 @@
+package dev.millrace.examples;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jdbi.v3.core.Jdbi;
+
+/** Queries that read results, and that compute the expected ones without Millrace. */
+final class Sql {
+
+    /** An empty H2, for queries over files. */
+    static final String H2 = "jdbc:h2:mem:";
+
+    private Sql() {}
+
+    /** Returns each row by the names of its columns in lower case. */
+    static List<Map<String, Object>> rows(String url, String query) {
+        return Jdbi.create(url)
+                .withHandle(handle -> handle.createQuery(query).mapToMap().list());
+    }
+
+    /** Returns H2's expression for a CSV file as a table of text columns. */
+    static String csv(Path file) {
+        return "CSVREAD('" + file.toString().replace("'", "''") + "', NULL, 'charset=UTF-8')";
+    }
+}
