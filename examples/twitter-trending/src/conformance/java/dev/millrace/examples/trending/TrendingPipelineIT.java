@@ -123,7 +123,7 @@ class TrendingPipelineIT {
     @Tag("long")
     void stops_at_the_first_malformed_row_when_told_to() {
         assertThatThrownBy(() -> run(Map.of("malformed", "fail")))
-                .isInstanceOf(UserError.class)
+                .isInstanceOf(PipelineException.class)
                 .hasMessageContaining("tweets.csv");
     }
 
