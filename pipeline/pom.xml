@@ -26,6 +26,11 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-streams-kafka</artifactId>
     </dependency>
+    <!-- The test driver of streams-kafka needs it, for the tests of jobs. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams-test-utils</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>

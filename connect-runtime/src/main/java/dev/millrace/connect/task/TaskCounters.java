@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class TaskCounters {
     private final CatchUpWatch catchUp = new CatchUpWatch();
     private volatile @Nullable Supplier<Optional<Boolean>> sourcesWord;
     private volatile Supplier<List<String>> declaredTopics = List::of;
+    private volatile LongSupplier remaining = () -> -1;
     private volatile @Nullable String lastError;
 
     /** Creates the counters of a task that shares its ledger with no other. */
@@ -131,6 +133,16 @@ public final class TaskCounters {
     /** The topics that a source writes when it has records for them, if it tells. */
     public List<String> declaredTopics() {
         return declaredTopics.get();
+    }
+
+    /** Sets the connector's own word for {@link #remaining()}. */
+    public void declareRemaining(LongSupplier ofConnector) {
+        remaining = ofConnector;
+    }
+
+    /** A source's estimate of its unread records; negative without one. */
+    public long remaining() {
+        return remaining.getAsLong();
     }
 
     /** Records polled from the connector or consumed from the broker. */

@@ -47,6 +47,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -205,6 +206,7 @@ final class TaskFactory implements TaskThread.Parts {
                 new SourceContext(taskConfig, reader, asked ? requests : null, pluginMetrics(owner.task(), held));
         thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
         thread.counters().declareTopics(declaredTopics(context.pluginMetrics()));
+        thread.counters().declareRemaining(remaining(context.pluginMetrics()));
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings, transformations, converters, delivery, topics, topicsInUse(owner.task()));
         try {
@@ -337,6 +339,15 @@ final class TaskFactory implements TaskThread.Parts {
             return metric != null && metric.metricValue() instanceof Number value
                     ? Optional.of(value.intValue() != 0)
                     : Optional.empty();
+        };
+    }
+
+    /** Reads the metric by which a source task can estimate its unread records. */
+    private LongSupplier remaining(PluginMetrics ofTask) {
+        MetricName name = ofTask.metricName("records-remaining", "", new LinkedHashMap<>());
+        return () -> {
+            Metric metric = metrics.metric(name);
+            return metric != null && metric.metricValue() instanceof Number value ? value.longValue() : -1;
         };
     }
 

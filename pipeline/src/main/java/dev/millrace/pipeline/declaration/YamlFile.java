@@ -8,6 +8,7 @@ import dev.millrace.pipeline.PipelineException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -29,7 +30,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Reads YAML with each value as the text in the file: YAML's own types would turn the password {@code 0123456} into 42798
  * and the country {@code NO} into false. Aliases are replaced by their targets.
  */
-final class YamlFile {
+public final class YamlFile {
 
     /** Ends the expansion of an alias that contains itself. */
     private static final int DEPTH_MAX = 50;
@@ -43,6 +44,17 @@ final class YamlFile {
         this.lines = lines;
         this.file = file;
         this.holdsSettings = holdsSettings;
+    }
+
+    /**
+     * Returns the nodes of a file, which tell quoted values from plain ones; null if the file is empty.
+     *
+     * @throws PipelineException naming the file, the line and the cause
+     */
+    public static @Nullable Node nodes(Path file) {
+        return read(file, path -> false, new HashMap<>()) == null
+                ? null
+                : new Yaml().compose(new StringReader(TextFile.read(file)));
     }
 
     /**

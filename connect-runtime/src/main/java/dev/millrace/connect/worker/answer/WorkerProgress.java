@@ -23,6 +23,7 @@ public record WorkerProgress(
      * @param error the connector's own last error, or null
      * @param warnings of the connector and all its tasks, since the worker's start
      * @param declaredTopics the topics that a source's tasks have named in their metric {@code topics}
+     * @param remaining the sum of their metrics {@code records-remaining}; -1 unless all have an estimate
      */
     public record Connector(
             String name,
@@ -32,7 +33,8 @@ public record WorkerProgress(
             @Nullable String error,
             Counts counts,
             List<String> warnings,
-            Set<String> declaredTopics) {}
+            Set<String> declaredTopics,
+            long remaining) {}
 
     /**
      * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has

@@ -115,7 +115,11 @@ public record LocalProgress(
                 type == ConnectorType.JOB
                         ? warningsOfJob(plan.name(), ledger)
                         : ledger.warnings().lines(),
-                tasks.stream().flatMap(task -> task.declaredTopics().stream()).collect(Collectors.toSet()));
+                tasks.stream().flatMap(task -> task.declaredTopics().stream()).collect(Collectors.toSet()),
+                tasks.stream()
+                        .mapToLong(TaskCounters::remaining)
+                        .reduce((one, other) -> one < 0 || other < 0 ? -1 : one + other)
+                        .orElse(-1));
     }
 
     private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {

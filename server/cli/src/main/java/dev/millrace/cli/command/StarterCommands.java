@@ -8,6 +8,6 @@ final class StarterCommands {
     private StarterCommands() {}
 
     static List<Command> all() {
-        return List.of(new CopyCommand(), new PluginInstallCommand(), new PluginListCommand());
+        return List.of(new CopyCommand(), new InitCommand(), new PluginInstallCommand(), new PluginListCommand());
     }
 }

@@ -1,10 +1,12 @@
 package dev.millrace.cli.command;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.PipelineFile;
-import dev.millrace.pipeline.declaration.TransformCase;
-import dev.millrace.pipeline.declaration.TransformCases;
+import dev.millrace.pipeline.testing.PipelineTests;
+import dev.millrace.pipeline.testing.TestResult;
+import dev.millrace.server.UserError;
+import dev.millrace.server.logging.Logs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,7 @@ final class TestCommand extends ResultCommand {
 
     @Override
     public String description() {
-        return "Runs a pipeline's tests of its transforms, without a broker.";
+        return "Runs a pipeline's tests of its jobs and transforms, without a broker.";
     }
 
     @Override
@@ -39,21 +41,27 @@ final class TestCommand extends ResultCommand {
 
     @Override
     Result run(Invocation invocation) throws UsageException {
-        Path layouts = Path.of(System.getProperty("millrace.home", "."), "config", "layouts");
-        PipelineFile pipeline = PipelineFile.read(Path.of(invocation.requiredArgument("PIPELINE")), List.of(layouts));
-        List<TransformCase> tests = TransformCases.read(pipeline, DryRunOptions.connectors(invocation));
+        String argument = invocation.requiredArgument("PIPELINE");
+        Declaration declaration = DeclarationArgument.read(
+                invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
+        if (declaration.pipeline() == null) {
+            throw new UserError(
+                    "no pipeline at " + argument + ": expected a YAML file, or a folder with a " + PipelineFile.NAME);
+        }
+        Logs.hideInformation();
+        List<TestResult> tests;
+        try (DryRun run = DryRunOptions.open(invocation)) {
+            tests = PipelineTests.run(declaration, run);
+        }
         List<Outcome> outcomes = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        try (DryRun run = DryRunOptions.open(invocation)) {
-            for (TransformCase test : tests) {
-                List<ObjectNode> stages = run.transform(test.connector().config(), test.input());
-                List<String> differences = test.differences(stages.get(stages.size() - 1));
-                outcomes.add(new Outcome(test.name(), test.where(), differences.isEmpty(), differences));
-                lines.add((differences.isEmpty() ? "ok      " : "FAILED  ") + test.name());
-                if (!differences.isEmpty()) {
-                    differences.forEach(difference -> lines.add("  " + test.where() + ": " + difference));
-                    lines.addAll(StageLines.of(stages));
-                }
+        for (TestResult test : tests) {
+            boolean passed = test.differences().isEmpty();
+            outcomes.add(new Outcome(test.name(), test.where(), passed, test.differences()));
+            lines.add((passed ? "ok      " : "FAILED  ") + test.name());
+            if (!passed) {
+                test.differences().forEach(difference -> lines.add("  " + test.where() + ": " + difference));
+                lines.addAll(StageLines.of(test.stages()));
             }
         }
         long failed = outcomes.stream().filter(outcome -> !outcome.passed()).count();

@@ -22,4 +22,14 @@ public final class Figures {
         }
         return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
     }
+
+    /** Returns a time such as {@code 45 s}, {@code 3 min 20 s} or {@code 2 h 5 min}. */
+    static String time(long seconds) {
+        if (seconds < 60) {
+            return seconds + " s";
+        }
+        return seconds < 3_600
+                ? seconds / 60 + " min " + seconds % 60 + " s"
+                : seconds / 3_600 + " h " + seconds % 3_600 / 60 + " min";
+    }
 }

@@ -10,9 +10,14 @@ import java.io.PrintWriter;
 final class Console {
 
     private static final long PLAIN_INTERVAL_MS = 5_000;
+    private static final int DEFAULT_COLUMNS = 80;
 
     private final PrintWriter out;
     private final boolean rewrites;
+
+    /** A line that wraps can't be rewritten. Some terminals wrap at their last column. */
+    private final int columns;
+
     private boolean progressShown;
     private long lastPlainMs = Long.MIN_VALUE / 2;
     private String lastPlain = "";
@@ -20,6 +25,13 @@ final class Console {
     Console(PrintWriter out, boolean rewrites) {
         this.out = out;
         this.rewrites = rewrites;
+        int known = Integer.getInteger("millrace.columns", 0);
+        this.columns = rewrites ? (known > 1 ? known : DEFAULT_COLUMNS) - 1 : 0;
+    }
+
+    /** Returns the width of the progress line; 0 if it has no limit, since it is not rewritten. */
+    int columns() {
+        return columns;
     }
 
     void line(String text) {
@@ -31,7 +43,7 @@ final class Console {
     void progress(String progress, long nowMs) {
         String text = TerminalText.line(progress);
         if (rewrites) {
-            out.print("\r\033[2K" + text);
+            out.print("\r\033[2K" + clipped(text));
             out.flush();
             progressShown = true;
         } else if (nowMs - lastPlainMs >= PLAIN_INTERVAL_MS && !text.equals(lastPlain)) {
@@ -40,6 +52,14 @@ final class Console {
             lastPlainMs = nowMs;
             lastPlain = text;
         }
+    }
+
+    private String clipped(String text) {
+        String clipped = text;
+        while (TerminalText.columns(clipped) > columns) {
+            clipped = clipped.substring(0, clipped.offsetByCodePoints(clipped.length(), -1));
+        }
+        return clipped;
     }
 
     private void clearProgress() {

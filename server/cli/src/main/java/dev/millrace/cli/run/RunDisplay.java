@@ -1,6 +1,8 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.cli.progress.ProgressBar;
 import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Completion;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.report.RunReport;
 import java.util.HashSet;
@@ -16,9 +18,14 @@ final class RunDisplay {
     private final Console console;
     private final List<LiveView> views;
     private final long startedMs;
+    private final boolean finite;
+    private final ProgressBar bar;
     private final Set<String> shownWarnings = new HashSet<>();
 
-    RunDisplay(Console console, List<LiveView> views, long startedMs) {
+    /** @param finite whether the run ends by itself */
+    RunDisplay(Console console, List<LiveView> views, long startedMs, boolean finite) {
+        this.finite = finite;
+        this.bar = new ProgressBar(console.columns());
         this.console = console;
         this.views = views;
         this.startedMs = startedMs;
@@ -31,7 +38,12 @@ final class RunDisplay {
         if (showsWarnings(nowMs)) {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
         }
-        console.progress(progress.line((nowMs - startedMs) / 1000.0), nowMs);
+        console.progress(
+                Completion.of(progress)
+                        .filter(share -> finite)
+                        .map(share -> bar.line(share.done(), share.total(), nowMs))
+                        .orElseGet(() -> progress.line((nowMs - startedMs) / 1000.0)),
+                nowMs);
     }
 
     boolean showsWarnings(long nowMs) {

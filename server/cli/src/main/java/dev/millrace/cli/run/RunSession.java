@@ -88,7 +88,7 @@ final class RunSession {
                 Consumer<byte[], byte[]> reader =
                         RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
             var backlog = new Backlog(admin, reader);
-            var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs);
+            var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
             var watch = new RunWatch(progress, backlog, storage, display, stop);
             if (!untilDone) {
                 watch.untilStopped();

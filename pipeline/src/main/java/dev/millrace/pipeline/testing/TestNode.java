@@ -1,9 +1,11 @@
-package dev.millrace.pipeline.declaration;
+package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.Variables;
+import dev.millrace.pipeline.declaration.YamlFile;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -24,6 +26,15 @@ import org.yaml.snakeyaml.nodes.Tag;
 record TestNode(Path file, Node node) {
 
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d{1,3})?");
+
+    /** @throws PipelineException when the file is empty or not YAML */
+    static TestNode read(Path file) {
+        Node root = YamlFile.nodes(file);
+        if (root == null) {
+            throw new PipelineException(file + " is empty: list the tests in it");
+        }
+        return new TestNode(file, root);
+    }
 
     String where() {
         return file + ":" + (node.getStartMark().getLine() + 1);

@@ -1,9 +1,9 @@
-package dev.millrace.pipeline.declaration;
+package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.millrace.pipeline.PipelineException;
-import java.io.StringReader;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.declaration.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,33 +12,16 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.yaml.snakeyaml.Yaml;
 
-/** Reads the key {@code tests} of a pipeline file. */
-public final class TransformCases {
+/** Reads the tests of connectors' transforms. */
+final class TransformCases {
 
     private static final List<String> PARTS =
             List.of("topic", "partition", "timestamp", "key", "key.schema", "value", "value.schema", "headers");
 
     private TransformCases() {}
 
-    /**
-     * Returns the tests.
-     *
-     * @throws PipelineException with the line of the first mistake, or when there is no test
-     */
-    public static List<TransformCase> read(PipelineFile pipeline, List<DeclaredConnector> connectors) {
-        TestNode tests = new TestNode(
-                        pipeline.file(), new Yaml().compose(new StringReader(TextFile.read(pipeline.file()))))
-                .map()
-                .get("tests");
-        if (tests == null || tests.isNull() || tests.list().isEmpty()) {
-            throw new PipelineException(pipeline.file() + " has no tests: add them under the key tests");
-        }
-        return tests.list().stream().map(test -> test(test, connectors)).toList();
-    }
-
-    private static TransformCase test(TestNode test, List<DeclaredConnector> connectors) {
+    static TransformCase read(TestNode test, List<DeclaredConnector> connectors) {
         test.map(List.of("name", "connector", "input", "expect"));
         TestNode name = test.required("connector");
         DeclaredConnector connector = connectors.stream()

@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.declaration;
+package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.json.Numbers;
@@ -99,6 +99,18 @@ final class TestData {
             return schema == null ? schemaless(node.json()) : scalar(schema, node.text());
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             throw node.error("'" + node.text() + "' does not fit its type: " + e.getMessage());
+        }
+    }
+
+    /** Reads a record's timestamp: milliseconds since 1970, or ISO 8601. */
+    static long timestampMs(TestNode node) {
+        try {
+            return node.text().matches("\\d{1,18}")
+                    ? Long.parseLong(node.text())
+                    : Instant.parse(node.text()).toEpochMilli();
+        } catch (DateTimeException e) {
+            throw node.error("'" + node.text()
+                    + "' is no timestamp: write milliseconds, or a time such as 2025-03-01T12:00:00Z");
         }
     }
 

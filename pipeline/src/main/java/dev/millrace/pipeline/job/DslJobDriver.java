@@ -1,0 +1,42 @@
+package dev.millrace.pipeline.job;
+
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.testing.TestRecord;
+import dev.millrace.streams.testing.TopologyDriver;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Drives a job of {@code streams-dsl}. */
+final class DslJobDriver implements JobDriver {
+
+    private final TopologyDriver driver;
+
+    DslJobDriver(Topology topology, Map<String, Object> config) {
+        this.driver = new TopologyDriver(topology, config, 1);
+    }
+
+    @Override
+    public void write(ProducerRecord<byte[], byte[]> record) {
+        driver.createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
+                .pipeInput(new TestRecord<>(record.key(), record.value(), record.headers(), record.timestamp()));
+    }
+
+    @Override
+    public void endInput() {
+        driver.endInput();
+    }
+
+    @Override
+    public List<TestRecord<byte[], byte[]>> read(String topic) {
+        return driver.createOutputTopic(topic, new ByteArrayDeserializer(), new ByteArrayDeserializer())
+                .readRecordsToList();
+    }
+
+    @Override
+    public void close() {
+        driver.close();
+    }
+}
