@@ -3,8 +3,10 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.task.TransactionRequests.Request;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Callback;
@@ -37,6 +39,9 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** Bounds the heap that the polls of one transaction take in the producer while the broker is slow. */
     static final long UNFLUSHED_BYTES_MAX = 2 << 20;
 
+    /** Each topic takes a whole batch of the producer's buffer, however few its records are, and the producer keeps that memory. */
+    private static final int UNFLUSHED_TOPICS_MAX = 4;
+
     /** The producer's objects for a record under way. */
     private static final int RECORD_OVERHEAD_BYTES = 128;
 
@@ -50,6 +55,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private final PendingOffsets offsets = new PendingOffsets();
     private final List<Sent> sent = new ArrayList<>();
     private final TransactionRecords records = new TransactionRecords();
+    private final Set<String> unflushedTopics = new HashSet<>();
     private boolean open;
     private int lettersSent;
     private long uncommitted;
@@ -110,6 +116,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
 
     private Future<RecordMetadata> produce(ProducerRecord<byte[], byte[]> record, @Nullable Callback callback) {
         unflushedBytes += TransactionRecords.bytes(record) + RECORD_OVERHEAD_BYTES;
+        unflushedTopics.add(record.topic());
         try {
             return producer.send(record, callback);
         } catch (KafkaException e) {
@@ -174,7 +181,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** Ends a batch and leaves the transaction open for the next one. */
     void hold() {
         offsets.detach();
-        if (unflushedBytes >= UNFLUSHED_BYTES_MAX) {
+        if (unflushedBytes >= UNFLUSHED_BYTES_MAX || unflushedTopics.size() >= UNFLUSHED_TOPICS_MAX) {
             flush();
         }
     }
@@ -182,6 +189,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private void flush() {
         producer.flush();
         unflushedBytes = 0;
+        unflushedTopics.clear();
     }
 
     @Override

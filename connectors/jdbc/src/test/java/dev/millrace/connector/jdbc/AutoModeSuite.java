@@ -46,7 +46,7 @@ abstract class AutoModeSuite extends SourceFixture {
                 .toList();
     }
 
-    private String errors(String... settings) {
+    final String errors(String... settings) {
         return new JdbcSourceConnector()
                 .validate(source.set(settings).settings).configValues().stream()
                         .flatMap(value -> value.errorMessages().stream())
@@ -91,6 +91,19 @@ abstract class AutoModeSuite extends SourceFixture {
         run("table.patterns=notes");
 
         assertThatThrownBy(() -> run("cursor.column.name=note")).hasMessageContaining("so they would double");
+    }
+
+    @Test
+    void a_followed_table_has_optional_fields_beside_its_key() {
+        sql("create table stock (id int primary key, boxes int not null)", "insert into stock values (1, 1)");
+
+        List<SourceRecord> records = source.set("table.patterns=stock", "poll.interval.ms=10")
+                .start()
+                .read(1);
+
+        assertThat(records.get(0).valueSchema().fields())
+                .extracting(field -> field.schema().isOptional())
+                .containsExactly(false, true);
     }
 
     @Test

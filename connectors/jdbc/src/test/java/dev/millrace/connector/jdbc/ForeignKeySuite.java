@@ -189,7 +189,7 @@ abstract class ForeignKeySuite {
 
         feed.start(1, settings("insert")).drain();
 
-        assertThat(feed.worker.reasons).hasSize(2);
+        assertThat(feed.worker.reasons).hasSize(2).allMatch(reason -> reason.contains("in a cycle"));
     }
 
     @Test
@@ -267,6 +267,30 @@ abstract class ForeignKeySuite {
                 .forEach(i -> feed.poll("customer", 1).idle(1).poll("sale", 200).poll("sale", 50));
         feed.drain();
         assertThat(count("sale")).isEqualTo(500);
+        assertThat(feed.worker.reasons).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void many_children_before_their_parent_share_the_memory(String exactlyOnce) {
+        sink.database.execute("CREATE TABLE zone (id INT PRIMARY KEY)");
+        feed.waitingBytesMax = 100_000;
+        for (int table = 0; table < 8; table++) {
+            sink.database.execute(
+                    "CREATE TABLE t" + table + " (id INT PRIMARY KEY, z INT, FOREIGN KEY (z) REFERENCES zone (id))");
+            for (int id = 0; id < 100; id++) {
+                feed.add("t" + table, "id", id, "z", 1);
+            }
+        }
+        feed.add("zone", "id", 1).start(1, settings("insert", "exactly.once", exactlyOnce));
+
+        IntStream.range(0, 8).forEach(table -> feed.poll("t" + table, 100));
+        if (Boolean.parseBoolean(exactlyOnce)) {
+            assertThat(count("MILLRACE_SINK_OFFSETS")).as("waiting rows").isLessThan(250);
+        }
+        feed.drain();
+
+        IntStream.range(0, 8).forEach(table -> assertThat(count("t" + table)).isEqualTo(100));
         assertThat(feed.worker.reasons).isEmpty();
     }
 

@@ -25,10 +25,11 @@ final class RunServerConfig {
     /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
     private static final int FINITE_FETCH_WAIT_MS = 100;
 
-    /** The run pays for both ends of each request to its own broker. The limits of buffers and whole fetches still apply. */
+    /** The run pays for both ends of each request to its own broker.  */
     private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
 
-    private static final int OWN_BROKER_PARTITION_FETCH_BYTES = 4 * OWN_BROKER_BATCH_BYTES;
+    /** Also the limit for all partitions together: a larger fetch outlives the young generation. */
+    private static final int OWN_BROKER_FETCH_BYTES = 4 * OWN_BROKER_BATCH_BYTES;
 
     /** Each partition takes a whole batch of the heap. */
     private static final int LARGE_BATCH_PARTITIONS_MAX = 16;
@@ -73,11 +74,15 @@ final class RunServerConfig {
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
+            settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
+            settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             if (hasFewPartitions(part)) {
                 settings.put("connect.producer.batch.size", Integer.toString(OWN_BROKER_BATCH_BYTES));
-                settings.put(
-                        "connect.consumer.max.partition.fetch.bytes",
-                        Integer.toString(OWN_BROKER_PARTITION_FETCH_BYTES));
+            }
+            // Each client has some twenty metrics for each topic, and each reporter has a copy of them.
+            for (String client : List.of("connect.producer.", "connect.consumer.")) {
+                settings.put(client + "metric.reporters", "");
+                settings.put(client + "enable.metrics.push", "false");
             }
             if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));

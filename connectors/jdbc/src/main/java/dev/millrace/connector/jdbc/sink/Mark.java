@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.RecordDigest;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
@@ -66,7 +67,7 @@ final class Partitions {
             for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
                 for (SinkRecord record : batch) {
                     if (!rules.isIdempotent(record)) {
-                        digests.merge(Progress.partition(record), RecordDigest.of(record), RecordDigest::plus);
+                        digests.merge(Progress.partition(record), RecordDigest.of(record.value()), RecordDigest::plus);
                     }
                 }
             }

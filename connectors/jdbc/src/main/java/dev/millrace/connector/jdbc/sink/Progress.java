@@ -220,6 +220,7 @@ final class Progress {
             if (position.reading == Reading.NORMAL && full.contains(partition)) {
                 position.reading = Reading.SKIMMING;
                 position.resumeAt = offset;
+                position.accepted = Math.min(position.accepted, offset);
                 position.skipTo = position.seen > offset ? position.seen : NONE;
             }
             position.seen = Math.max(position.seen, offset + 1);

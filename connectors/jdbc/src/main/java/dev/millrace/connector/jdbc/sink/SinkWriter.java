@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -41,6 +39,13 @@ final class SinkWriter implements WaitingWriter {
     private static final class TablesChangedException extends RuntimeException {
         private TablesChangedException() {
             super("a table was changed", null, false, false);
+        }
+    }
+
+    /** The first rows of a batch wait, and the others may have no room. */
+    private static final class CrowdedException extends RuntimeException {
+        private CrowdedException() {
+            super("many rows wait", null, false, false);
         }
     }
 
@@ -86,16 +91,18 @@ final class SinkWriter implements WaitingWriter {
     void write(Collection<SinkRecord> records) {
         tablesChecked = false;
         int moved = 0;
-        Set<TopicPartition> full = waiting.full();
+
         List<SinkRecord> left = List.copyOf(records);
         while (!left.isEmpty()) {
-            List<SinkRecord> fresh = partitions.fresh(left, full);
+            List<SinkRecord> fresh = partitions.fresh(left, waiting.full());
             written = 0;
             try {
                 writeInOrder(fresh);
             } catch (TablesChangedException e) {
                 LOG.info("a table has changed and is read again");
                 forget();
+            } catch (CrowdedException e) {
+                LOG.debug("rows left in their topics for lack of memory");
             } catch (SinkOffsets.MovedException e) {
                 if (++moved == MOVED_MAX) {
                     throw new ConnectException(
@@ -202,7 +209,7 @@ final class SinkWriter implements WaitingWriter {
             return;
         }
         if (refusal.byForeignKey()) {
-            commit(items, true);
+            letWait(items);
             return;
         }
         checkTables();
@@ -214,6 +221,19 @@ final class SinkWriter implements WaitingWriter {
         }
         writeHalving(items.subList(0, items.size() / 2));
         writeHalving(items.subList(items.size() / 2, items.size()));
+    }
+
+    private void letWait(List<Item> items) {
+        long roomBytes = waiting.bytesPerPartitionMax();
+        int count = 0;
+        while (count < items.size() && roomBytes >= 0) {
+            Row row = items.get(count++).row();
+            roomBytes -= row == null ? 0 : row.heapBytes();
+        }
+        commit(items.subList(0, count), true);
+        if (count < items.size()) {
+            throw new CrowdedException();
+        }
     }
 
     /** Writes the rows that need not wait, and moves the offsets past all of them. */
@@ -294,7 +314,8 @@ final class SinkWriter implements WaitingWriter {
                     Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
             badRecords.setAside(
                     row.record(),
-                    Printable.line(reason) + ", and no record has changed that within " + Settings.FOREIGN_KEY_WAIT_MS,
+                    Printable.line(reason) + ", and no record has changed that within " + Settings.FOREIGN_KEY_WAIT_MS
+                            + row.remedy(),
                     database.shown(refusal.cause()));
         } else {
             return false;

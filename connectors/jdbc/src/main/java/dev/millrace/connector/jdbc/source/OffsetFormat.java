@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.scan.Key;
@@ -28,6 +29,7 @@ public final class OffsetFormat {
     private static final String NANOS = "timestamp_nanos";
     private static final String ORDER = "order_by";
     private static final String COMPLETED = "completed_at";
+    private static final String SENT = "sent";
     private static final String LAST_PREFIX = "last.";
     private static final String TABLE = "table";
     private static final String QUERY = "query";
@@ -87,7 +89,8 @@ public final class OffsetFormat {
         offset.forEach((field, value) -> {
             boolean known = field.startsWith(KEY_PREFIX)
                     || field.startsWith(LAST_PREFIX)
-                    || Set.of(TIMESTAMP, NANOS, INCREMENTING, ORDER, COMPLETED).contains(field);
+                    || Set.of(TIMESTAMP, NANOS, INCREMENTING, ORDER, COMPLETED, SENT)
+                            .contains(field);
             if (!known || !(value instanceof String || value instanceof Long || value instanceof Integer)) {
                 throw new ConnectException("offset " + offset + " has a wrong field '" + field
                         + "'; write one such as {\"incrementing\": 17} or {\"timestamp\": 1709283600000}");
@@ -120,6 +123,16 @@ public final class OffsetFormat {
             }
         }
         return offset;
+    }
+
+    /** Writes the position behind some rows of a table without a key. */
+    Map<String, Object> write(RecordDigest sent) {
+        return Map.of(ORDER, order, SENT, sent.text());
+    }
+
+    static RecordDigest sentRows(@Nullable Map<String, ?> offset) {
+        RecordDigest sent = offset != null && offset.get(SENT) instanceof String text ? RecordDigest.parse(text) : null;
+        return sent == null ? RecordDigest.EMPTY : sent;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.scan.Cursor;
+import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.Row;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the rows of a scan into batches of records. Only the last row of a group has the group's key as its offset. Batches end
@@ -21,32 +23,55 @@ final class RecordBatches implements Cursor.Output {
     private final OffsetFormat offsets;
     private final RecordKeys keys;
     private final int batchRows;
+    private final @Nullable SentRows sent;
     private final Consumer<List<SourceRecord>> batches;
 
+    /** @param sent null unless offsets count the rows, which have no key */
     RecordBatches(
             TopicNames.Topic topic,
             ScanPlan plan,
             RecordKeys keys,
+            @Nullable SentRows sent,
             int batchRows,
             Consumer<List<SourceRecord>> batches) {
         this.topic = topic;
         this.partition = plan.partitions().get(0);
         this.offsets = plan.offsetFormat();
         this.keys = keys;
+        this.sent = sent;
         this.batchRows = batchRows;
         this.batches = batches;
     }
 
     @Override
+    public void beginGroup() {
+        if (sent != null) {
+            sent.onFirstRow();
+        }
+    }
+
+    @Override
     public void accept(List<Row> rows, Position before, Position after) {
-        Map<String, Object> offset = offsets.write(before);
+        if (sent == null) {
+            Key last = rows.isEmpty() ? Key.NONE : rows.get(rows.size() - 1).key();
+            send(rows, offsets.write(before), offsets.write(after, last));
+            return;
+        }
+        boolean areLast = after.completedAtMs() != null;
+        Map<String, Object> first = offsets.write(sent.digest());
+        List<Row> unsent = sent.take(rows, areLast);
+        send(unsent, first, areLast ? offsets.write(after) : offsets.write(sent.digest()));
+    }
+
+    private void send(List<Row> rows, Map<String, Object> first, Map<String, Object> last) {
+        Map<String, Object> offset = first;
         List<SourceRecord> batch = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             boolean isLast = i + 1 == rows.size();
             boolean endsGroup = isLast || !rows.get(i + 1).key().equals(row.key());
             if (endsGroup) {
-                offset = isLast ? offsets.write(after, row.key()) : offsets.write(Position.after(row.key()));
+                offset = isLast ? last : offsets.write(Position.after(row.key()));
             }
             SchemaAndValue key = keys.of(row.value());
             SourceRecord record = new SourceRecord(

@@ -84,7 +84,10 @@ final class ScanFactory {
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
         RecordKeys keys = new RecordKeys(planner.recordKey());
-        RowReader reader = new RowReader(relation.table(), planner.keyColumns(), session.dialect(), config.types);
+        // A schema registry would refuse the field of a later column that is NOT NULL.
+        boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
+        RowReader reader =
+                new RowReader(relation.table(), planner.keyColumns(), session.dialect(), config.types, relaxes);
         List<Scan> scans = planner.plan(taskStart).stream()
                 .map(plan -> scan(relation, topic, plan, reader, keys))
                 .toList();
@@ -94,10 +97,19 @@ final class ScanFactory {
     private Scan scan(Relation relation, TopicNames.Topic topic, ScanPlan plan, RowReader reader, RecordKeys keys) {
         KeysetQueries queries = new KeysetQueries(
                 relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
-        SortedRows rows = new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions());
+        // Rows that are read again are then upserted, or left out.
+        boolean resumesWithoutKey =
+                config.mode == SourceConfig.Mode.AUTO && plan.key().isEmpty();
+        SortedRows rows =
+                new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions(), !resumesWithoutKey);
+        Map<String, ?> offset = offset(plan);
+        SentRows sent = resumesWithoutKey && keys.isEmpty() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         Cursor cursor = new Cursor(
-                rows, start(plan, keys), batchRows, new RecordBatches(topic, plan, keys, batchRows, this::send));
+                rows,
+                start(plan, keys, offset),
+                batchRows,
+                new RecordBatches(topic, plan, keys, sent, batchRows, this::send));
         if (plan.kind() instanceof ScanPlan.Bulk bulk) {
             if (bulk.intervalMs() == Scan.ONCE && cursor.position().completedAtMs() == null) {
                 remaining.expect(topic.name(), relations.estimateRows(relation));
@@ -127,23 +139,29 @@ final class ScanFactory {
                 config.waitsForTransactions() ? () -> session.openTransactions(writersOnly) : List::of, delayMs, clock);
     }
 
-    private Position start(ScanPlan plan, RecordKeys keys) {
+    private @Nullable Map<String, ?> offset(ScanPlan plan) {
         for (Map<String, String> partition : plan.partitions()) {
             Map<String, ?> offset =
                     sentOffsets.containsKey(partition) ? sentOffsets.get(partition) : storedOffsets.offset(partition);
             if (offset != null) {
-                if (config.mode == SourceConfig.Mode.AUTO
-                        && keys.isEmpty()
-                        && !plan.offsetFormat().hasOrderOf(offset)) {
-                    throw new ConnectException(
-                            "its rows have no key and were read with another cursor, so they would double; restore "
-                                    + SourceSettings.CURSOR
-                                    + ", or empty its targets and start again from nothing (--fresh)");
-                }
-                return plan.offsetFormat().read(offset);
+                return offset;
             }
         }
-        return Position.after(plan.initial());
+        return null;
+    }
+
+    private Position start(ScanPlan plan, RecordKeys keys, @Nullable Map<String, ?> offset) {
+        if (offset == null) {
+            return Position.after(plan.initial());
+        }
+        if (config.mode == SourceConfig.Mode.AUTO
+                && keys.isEmpty()
+                && !plan.offsetFormat().hasOrderOf(offset)) {
+            throw new ConnectException(
+                    "its rows have no key and were read with another cursor, so they would double; restore "
+                            + SourceSettings.CURSOR + ", or empty its targets and start again from nothing (--fresh)");
+        }
+        return plan.offsetFormat().read(offset);
     }
 
     private void send(List<SourceRecord> batch) {

@@ -199,7 +199,8 @@ public final class H2Dialect implements Dialect {
                 "another process has the database of " + shown(url)
                         + " open; stop it, or add ;AUTO_SERVER=TRUE to the URL in both";
             case WRONG_USER_OR_PASSWORD -> "wrong user name or password for " + shown(url);
-            case DATABASE_NOT_FOUND -> "there is no database at " + shown(url) + ", and its URL forbids to create it";
+            case DATABASE_NOT_FOUND ->
+                "there is no database at " + shown(url) + "; correct the URL, or create the database";
             // H2 puts the whole URL into these messages.
             case URL_FORMAT, IMPLICIT_PATH ->
                 shown(url) + " is no URL of H2, such as jdbc:h2:./data/shop, jdbc:h2:/data/shop or"

@@ -16,8 +16,10 @@ public final class SqliteDialect implements Dialect {
     private static final String LOCK_TIMEOUT_MS = "4000";
     private static final Set<String> RUNNING_CODE = Set.of("enable_load_extension", "temp_store_directory");
 
+    private static final int CANT_OPEN = 14;
+
     /** Result codes for a busy or locked file, failed input or output, a full disk, and one that can't be opened. */
-    private static final Set<Integer> TRANSIENT = Set.of(5, 6, 10, 13, 14, 15);
+    private static final Set<Integer> TRANSIENT = Set.of(5, 6, 10, 13, CANT_OPEN, 15);
 
     /** Result codes for a value that is too large, a constraint, and a type that does not match. */
     private static final Set<Integer> OF_RECORD = Set.of(18, 19, 20);
@@ -116,6 +118,9 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String explain(SQLException failure, String url) {
         String message = String.valueOf(failure.getMessage());
+        if (code(failure) == CANT_OPEN) {
+            return "the file of " + shown(url) + " can't be opened; check its path and its permissions";
+        }
         if (message.contains("ON CONFLICT clause does not match")) {
             return NO_UNIQUE_KEY;
         }

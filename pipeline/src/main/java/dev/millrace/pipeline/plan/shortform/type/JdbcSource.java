@@ -64,6 +64,11 @@ final class JdbcSource implements SourceType {
         draft.set("pk.mode", "auto", endpoint.at("key"));
         source.key().forEach(column -> draft.add("pk.fields", column, endpoint.at("key")));
         draft.set("timestamp.granularity", "exact_local");
+        if (!topics(draft.config()).stream().allMatch(Topics::isOne)) {
+            // The pipeline can't declare these topics, and a cluster may create none by itself.
+            draft.set("topic.creation.default.partitions", "-1");
+            draft.set("topic.creation.default.replication.factor", "-1");
+        }
     }
 
     private static void selectTables(Source source, Draft draft) {

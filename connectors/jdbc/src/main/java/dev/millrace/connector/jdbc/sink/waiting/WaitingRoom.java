@@ -56,7 +56,12 @@ final class WaitingRoom {
      * limit, since it may bring the parents of their rows.
      */
     boolean exceeds(WaitingPartition partition, long bytesMax) {
+        return partition.bytes > partOf(bytesMax);
+    }
+
+    /** Returns the memory for the rows of one partition; no limit while all rows together are within theirs. */
+    long partOf(long bytesMax) {
         long bytes = partitions.values().stream().mapToLong(each -> each.bytes).sum();
-        return bytes > bytesMax && partition.bytes > bytesMax / (2L * partitions.size());
+        return bytes > bytesMax ? bytesMax / (2L * partitions.size()) : Long.MAX_VALUE;
     }
 }

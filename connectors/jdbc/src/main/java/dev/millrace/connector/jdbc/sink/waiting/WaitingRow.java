@@ -40,6 +40,9 @@ public final class WaitingRow {
     @Nullable
     ForeignKey blocker;
 
+    /** Whether it refers to itself through other rows, and no key among them can be opened. */
+    boolean inCycle;
+
     WaitingRow(WaitingPartition partition, SinkRecord record, Row row, long sinceMs) {
         this.partition = partition;
         this.record = record;
@@ -87,5 +90,15 @@ public final class WaitingRow {
                 ? "rows of table " + blocker.child() + " still refer to this row of table " + table()
                 : "column '" + String.join("', '", blocker.childColumns()) + "' of table " + table()
                         + " has a foreign key to a row that table " + blocker.parent() + " lacks";
+    }
+
+    /** Returns the end of a message about an overdue row whose parent may be in a topic; else "". */
+    public String remedy() {
+        if (inCycle) {
+            return ": the rows refer to each other in a cycle, so make one of their foreign keys deferrable or nullable";
+        }
+        return partition.full
+                ? ": the waiting rows fill their memory, so if tables refer to themselves or to each other, drop the foreign key during the load, or raise the heap (MILLRACE_HEAP)"
+                : "";
     }
 }

@@ -130,6 +130,13 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
+    /** Returns the memory for further rows of one partition. A whole batch for each of many tables would fill the heap. */
+    public long bytesPerPartitionMax() {
+        synchronized (room) {
+            return room.partOf(bytesMax);
+        }
+    }
+
     /** Returns the partitions that have no memory for more rows. One stays so until it is down to half of its part. */
     public Set<TopicPartition> full() {
         if (own.isEmpty()) {

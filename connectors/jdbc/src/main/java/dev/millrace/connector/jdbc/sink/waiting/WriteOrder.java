@@ -88,6 +88,7 @@ final class WriteOrder {
                 continue;
             }
             node.waiting.state = WaitingRow.State.QUEUED;
+            node.waiting.inCycle = false;
             for (Link link : unmet.apply(node.waiting)) {
                 Node parent = link.toChildren() ? null : parents(link.key()).get(link.values());
                 if (parent == null) {
@@ -198,6 +199,7 @@ final class WriteOrder {
                 return;
             }
         }
+        cycle.forEach(edge -> edge.child().waiting.inCycle = true);
         leaveOut(cycle.get(0).child());
     }
 

@@ -126,10 +126,14 @@ final class PostgresSourceDialect implements SourceDialect {
         return true;
     }
 
-    /** The planner expects a thousand rows of padding for each row, and would compile each statement. */
+    /**
+     * The planner expects a thousand rows of padding for each row, and would compile each statement. A synchronized scan
+     * begins where the last one has stopped, so a table without a key would change its order.
+     */
     @Override
     public List<String> setUpSnapshot() {
-        return List.of("SELECT set_config('jit', 'off', true) WHERE current_setting('jit', true) = 'on'");
+        return List.of("SELECT set_config(name, 'off', true) FROM (VALUES ('jit'), ('synchronize_seqscans')) s (name)"
+                + " WHERE current_setting(name, true) = 'on'");
     }
 
     @Override

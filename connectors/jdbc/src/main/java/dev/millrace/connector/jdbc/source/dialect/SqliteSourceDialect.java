@@ -32,6 +32,8 @@ final class SqliteSourceDialect implements SourceDialect {
     private static final DateTimeFormatter SORTABLE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
+    private static final Pattern LONG_DECIMAL = Pattern.compile("-?(?=[\\d.]{16})\\d+(\\.\\d+)?");
+
     /** The first of these words in the declared type decides. The sink's DECIMAL BLOB is a decimal. */
     private static final List<Map.Entry<Pattern, ValueKind>> KINDS = List.of(
             Map.entry(Pattern.compile("JSON"), ValueKind.JSON),
@@ -69,12 +71,17 @@ final class SqliteSourceDialect implements SourceDialect {
         Object value = stored instanceof Integer number ? (Object) number.longValue() : stored;
         return switch (kind) {
             case BOOLEAN -> value instanceof Long number ? LooseValues.bool(number) : value;
-            case DECIMAL -> value instanceof Number ? LooseValues.decimal(value) : value;
+            case DECIMAL -> value instanceof Number || isLongDecimal(value) ? LooseValues.decimal(value) : value;
             case TEXT, JSON -> value.toString();
             case TIME -> value instanceof String text ? LooseValues.time(text) : value;
             case DATE, TIMESTAMP -> dated(value, kind);
             default -> value;
         };
+    }
+
+    /** The sink stores a number with more digits than SQLite keeps as its text. */
+    private static boolean isLongDecimal(Object value) {
+        return value instanceof String text && LONG_DECIMAL.matcher(text).matches();
     }
 
     private static Object dated(Object value, ValueKind kind) {

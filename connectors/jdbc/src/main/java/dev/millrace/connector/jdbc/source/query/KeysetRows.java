@@ -31,7 +31,7 @@ public final class KeysetRows implements SortedRows {
     private final RowReader reader;
     private final HeapShare heap;
     private final boolean waitsForTransactions;
-    private boolean warned;
+    private boolean owesWarning;
 
     /** Padding doubles the database's work for a row, so pages do without it until a row needs it. */
     private boolean needsPadding;
@@ -41,7 +41,9 @@ public final class KeysetRows implements SortedRows {
             KeysetQueries queries,
             RowReader reader,
             HeapShare heap,
-            boolean waitsForTransactions) {
+            boolean waitsForTransactions,
+            boolean warnsOfLargeGroups) {
+        this.owesWarning = warnsOfLargeGroups;
         this.relations = relations;
         this.session = relations.session();
         this.queries = queries;
@@ -143,8 +145,8 @@ public final class KeysetRows implements SortedRows {
     }
 
     private void warnOfLargeGroup() {
-        if (!warned) {
-            warned = true;
+        if (owesWarning) {
+            owesWarning = false;
             LOG.warn(
                     "Many rows of {} have no key that tells them apart, so a failure among them repeats some; add a primary"
                             + " key, or set pk.fields",

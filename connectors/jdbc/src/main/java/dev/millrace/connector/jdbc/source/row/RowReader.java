@@ -41,6 +41,7 @@ public final class RowReader {
     private final Set<String> keyColumns;
     private final SourceDialect dialect;
     private final TypeMapping mapping;
+    private final boolean relaxes;
 
     /** Converters cache their work by the identity of a schema. */
     private final Map<List<Slot>, Shape> shapes = new HashMap<>();
@@ -54,8 +55,15 @@ public final class RowReader {
      *
      * @param table null for a query
      * @param keyColumns tell rows apart, so a changed value could merge two rows in a target
+     * @param relaxes whether the fields of all other columns are optional
      */
-    public RowReader(@Nullable TableName table, Set<String> keyColumns, SourceDialect dialect, TypeMapping mapping) {
+    public RowReader(
+            @Nullable TableName table,
+            Set<String> keyColumns,
+            SourceDialect dialect,
+            TypeMapping mapping,
+            boolean relaxes) {
+        this.relaxes = relaxes;
         this.table = table;
         this.keyColumns = keyColumns;
         this.dialect = dialect;
@@ -65,15 +73,13 @@ public final class RowReader {
     /** Prepares to read a result that begins with these columns. The table may have been altered since the last one. */
     public void begin(List<ResultColumn> columns) {
         declared = shape(columns.stream()
-                .map(column -> new Slot(turnsZeroIntoNull(column) ? column.holding(null) : column, mapping))
+                .map(column -> new Slot(mayBecomeNull(column) ? column.holding(null) : column, mapping))
                 .toList());
     }
 
-    private boolean turnsZeroIntoNull(ResultColumn column) {
-        return dialect.hasZeroDates()
-                && column.type().isDated()
-                && !mapping.keepsTimes()
-                && !keyColumns.contains(column.name());
+    private boolean mayBecomeNull(ResultColumn column) {
+        boolean turnsZeroIntoNull = dialect.hasZeroDates() && column.type().isDated() && !mapping.keepsTimes();
+        return (relaxes || turnsZeroIntoNull) && !keyColumns.contains(column.name());
     }
 
     /** Reads the current row. */

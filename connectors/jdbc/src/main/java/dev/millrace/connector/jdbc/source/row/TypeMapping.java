@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Chooses the field type of a column.
  *
  * @param zone of moments that are stored without one
+ * @param hasInfiniteDates whether dates have a type that holds PostgreSQL's infinities
  */
-public record TypeMapping(NumericMapping numeric, TimestampGranularity granularity, ZoneId zone) {
-
+public record TypeMapping(
+        NumericMapping numeric, TimestampGranularity granularity, ZoneId zone, boolean hasInfiniteDates) {
     /** These two stand in for PostgreSQL's infinities. */
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
 
@@ -37,9 +38,17 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
         zone = zone.normalized();
     }
 
+    public TypeMapping(NumericMapping numeric, TimestampGranularity granularity, ZoneId zone) {
+        this(numeric, granularity, zone, false);
+    }
+
     /** Returns the mapping whose fields have no stand-ins for values. */
     TypeMapping exact() {
-        return new TypeMapping(NumericMapping.NONE, keepsTimes() ? granularity : TimestampGranularity.EXACT, zone);
+        return new TypeMapping(
+                NumericMapping.NONE,
+                keepsTimes() ? granularity : TimestampGranularity.EXACT,
+                zone,
+                granularity == TimestampGranularity.EXACT_LOCAL);
     }
 
     boolean keepsTimes() {
@@ -60,7 +69,10 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                     case TEXT -> FieldType.unchanged(SchemaBuilder.string());
                     case JSON -> FieldType.unchanged(LogicalType.JSON.builder());
                     case BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
-                    case DATE -> new FieldType(LogicalType.CONNECT_DATE.builder(), this::date);
+                    case DATE ->
+                        hasInfiniteDates
+                                ? infiniteDates()
+                                : new FieldType(LogicalType.CONNECT_DATE.builder(), this::date);
                     case TIME ->
                         keepsTimes()
                                 ? FieldType.exact(LogicalType.ISO_TIME)
@@ -79,6 +91,16 @@ public record TypeMapping(NumericMapping numeric, TimestampGranularity granulari
                     }
                 };
         return column.array() ? type.asArray() : type;
+    }
+
+    /** This is a number like Connect's date, so a schema registry takes both in one topic. */
+    private FieldType infiniteDates() {
+        FieldType days = FieldType.exact(LogicalType.DATE);
+        return new FieldType(days.schema(), value -> days.conversion()
+                .apply(
+                        value == SpecialDate.INFINITY
+                                ? Times.INFINITY
+                                : value == SpecialDate.NEGATIVE_INFINITY ? Times.NEGATIVE_INFINITY : value));
     }
 
     private Object date(Object value) {

@@ -17,6 +17,9 @@ public final class Cursor {
 
         /** Takes rows that lead from one position to another; to the same one if their group goes on. */
         void accept(List<Row> rows, Position before, Position after);
+
+        /** Announces that the next rows begin a group that may come in parts. After a failure it begins again. */
+        default void beginGroup() {}
     }
 
     enum Progress {
@@ -103,6 +106,7 @@ public final class Cursor {
     }
 
     private void readGroup(Key key, Position after) {
+        output.beginGroup();
         rows.group(key, part -> moveTo(part.hasMore() ? position : after, part.rows()));
     }
 

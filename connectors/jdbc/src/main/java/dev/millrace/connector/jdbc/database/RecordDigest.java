@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.sink;
+package dev.millrace.connector.jdbc.database;
 
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash the sum of the values' hashes
  */
-record RecordDigest(long count, long hash) {
+public record RecordDigest(long count, long hash) {
 
-    static final RecordDigest EMPTY = new RecordDigest(0, 0);
+    public static final RecordDigest EMPTY = new RecordDigest(0, 0);
 
-    static RecordDigest of(SinkRecord record) {
-        return new RecordDigest(1, hash(record.value()));
+    public static RecordDigest of(@Nullable Object value) {
+        return new RecordDigest(1, hash(value));
     }
 
-    RecordDigest plus(RecordDigest other) {
+    public RecordDigest plus(RecordDigest other) {
         return new RecordDigest(count + other.count, hash + other.hash);
     }
 
     /** Returns null for any other text than that of {@link #text}. */
-    static @Nullable RecordDigest parse(@Nullable String text) {
+    public static @Nullable RecordDigest parse(@Nullable String text) {
         if (text == null || !text.matches("\\d{1,18}:\\p{XDigit}{1,16}")) {
             return null;
         }
@@ -37,7 +36,7 @@ record RecordDigest(long count, long hash) {
                 Long.parseLong(text.substring(0, colon)), Long.parseUnsignedLong(text.substring(colon + 1), 16));
     }
 
-    String text() {
+    public String text() {
         return count + ":" + Long.toHexString(hash);
     }
 

@@ -1,0 +1,56 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.RecordDigest;
+import dev.millrace.connector.jdbc.source.scan.Row;
+import java.util.List;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * Lets the one read of a table without a key continue after a failure. The read begins again, and its first rows are left out:
+ * their digest must be that of the rows that were sent. Reading thread only.
+ */
+final class SentRows {
+
+    private RecordDigest sent;
+    private RecordDigest read = RecordDigest.EMPTY;
+
+    SentRows(RecordDigest sent) {
+        this.sent = sent;
+    }
+
+    void onFirstRow() {
+        read = RecordDigest.EMPTY;
+    }
+
+    RecordDigest digest() {
+        return sent;
+    }
+
+    /**
+     * Returns the rows that are still to send, and counts them as sent.
+     *
+     * @param areLast whether the table ends with them
+     * @throws ConnectException when the table begins with other rows than before
+     */
+    List<Row> take(List<Row> rows, boolean areLast) {
+        int skipped = (int) Math.min(rows.size(), sent.count() - read.count());
+        add(rows.subList(0, skipped));
+        if (read.count() < sent.count() && !areLast) {
+            return List.of();
+        }
+        if (!read.equals(sent)) {
+            throw new ConnectException("it has no key, and its first " + sent.count() + " rows have changed since their"
+                    + " interrupted read; empty its targets, and start again from nothing (--fresh)");
+        }
+        List<Row> unsent = rows.subList(skipped, rows.size());
+        add(unsent);
+        sent = read;
+        return unsent;
+    }
+
+    private void add(List<Row> rows) {
+        for (Row row : rows) {
+            read = read.plus(RecordDigest.of(row.value()));
+        }
+    }
+}
