@@ -1,7 +1,6 @@
 package dev.millrace.cli.plugin;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
-import dev.millrace.pipeline.code.PluginClassPath;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;

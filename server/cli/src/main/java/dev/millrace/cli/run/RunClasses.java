@@ -1,10 +1,10 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.cli.plugin.PluginClassPath;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
-import dev.millrace.pipeline.code.PluginClassPath;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.server.UserError;
 import java.io.Closeable;

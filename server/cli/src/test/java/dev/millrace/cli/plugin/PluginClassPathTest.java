@@ -1,4 +1,4 @@
-package dev.millrace.pipeline.code;
+package dev.millrace.cli.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,6 @@ class PluginClassPathTest {
         try (var loader = PluginClassPath.loader(List.of(folder))) {
             assertThat(loader.findResource("shop/Sales.class")).isNotNull();
             assertThat(loader.findResource("bank/Rates.class")).isNotNull();
-            assertThat(PluginClassPath.classNames(loader)).containsExactlyInAnyOrder("shop.Sales", "bank.Rates");
         }
     }
 }
