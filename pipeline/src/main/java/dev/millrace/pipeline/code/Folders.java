@@ -6,6 +6,7 @@ import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -42,7 +43,9 @@ final class Folders {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof FileSystemLoopException || isHidden(file)) {
+                if (failure instanceof FileSystemLoopException
+                        || failure instanceof NoSuchFileException
+                        || isHidden(file)) {
                     return FileVisitResult.CONTINUE;
                 }
                 throw failure;

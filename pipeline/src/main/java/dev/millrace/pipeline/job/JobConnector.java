@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.errors.InterruptException;
 
 /** The connector of a streams job. {@link JobConfig} has its settings. */
 public final class JobConnector extends AbstractJobConnector {
@@ -29,7 +30,13 @@ public final class JobConnector extends AbstractJobConnector {
 
     @Override
     public StateForecast forecast(Map<String, String> config, Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
-        return StateSetting.forecast(config, new LastTopology(admin, readers));
+        return StateSetting.forecast(config, outline -> {
+            try {
+                return new LastTopology(admin, readers).continueWith(outline);
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
+            }
+        });
     }
 
     @Override

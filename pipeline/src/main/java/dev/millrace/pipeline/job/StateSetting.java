@@ -8,11 +8,10 @@ import dev.millrace.connect.worker.answer.StateForecast.Fate;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.evolution.StateOutline;
-import dev.millrace.streams.runtime.LastTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.errors.InterruptException;
+import java.util.function.Function;
 
 /**
  * The setting {@value #NAME}, which has a job's {@link StateOutline} as JSON. With it, a worker applies the job's own rule for changed
@@ -34,7 +33,7 @@ public final class StateSetting {
     }
 
     /** Compares a config with the job's last start. */
-    static StateForecast forecast(Map<String, String> config, LastTopology last) {
+    static StateForecast forecast(Map<String, String> config, Function<StateOutline, Continuation> lastStart) {
         String value = config.get(NAME);
         if (value == null) {
             return StateForecast.NONE;
@@ -42,18 +41,16 @@ public final class StateSetting {
         try {
             StateOutline outline = JSON.readValue(value, StateOutline.class);
             return outline != null && outline.applicationId().equals(config.get(JobConnector.APPLICATION_ID))
-                    ? forecast(last.continueWith(outline))
+                    ? forecast(lastStart.apply(outline))
                     : unusable();
         } catch (JsonProcessingException e) {
             return unusable();
         } catch (TopologyException e) {
             return new StateForecast(List.of(), List.of(refusal(e)), List.of());
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
         }
     }
 
-    static StateForecast forecast(Continuation continuation) {
+    private static StateForecast forecast(Continuation continuation) {
         List<StateForecast.Topic> topics = new ArrayList<>();
         continuation
                 .roles()

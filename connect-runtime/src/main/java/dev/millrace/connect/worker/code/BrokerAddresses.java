@@ -4,10 +4,11 @@ import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -23,6 +24,8 @@ final class BrokerAddresses implements Supplier<List<String>> {
 
     /** Short, because the cluster lists a dead broker for some seconds, in which its tasks start elsewhere. */
     private static final int SETTINGS_TIMEOUT_MS = 2_000;
+
+    private static final Set<String> LISTENER_SETTINGS = Set.of("listeners", "advertised.listeners");
 
     private final List<String> bootstrapServers;
     private final Admin admin;
@@ -51,13 +54,12 @@ final class BrokerAddresses implements Supplier<List<String>> {
 
     private static List<String> listeners(KafkaFuture<Config> settings) {
         try {
-            ConfigEntry listeners =
-                    Futures.get(settings, "read a broker's settings").get("listeners");
-            return listeners == null
-                            || listeners.value() == null
-                            || listeners.value().isBlank()
-                    ? List.of()
-                    : List.of(listeners.value().split(","));
+            return Futures.get(settings, "read a broker's settings").entries().stream()
+                    .filter(entry -> LISTENER_SETTINGS.contains(entry.name()))
+                    .flatMap(entry -> Stream.ofNullable(entry.value()))
+                    .flatMap(addresses -> Stream.of(addresses.split(",")))
+                    .filter(address -> !address.isBlank())
+                    .toList();
         } catch (ConnectException e) {
             LOG.info("A broker is judged by its advertised address alone: error={}", e.getMessage());
             return List.of();

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -74,6 +75,7 @@ final class CodeTopic implements CodeLog {
             throw new ConnectException("Topic " + name + " has one partition: raise the number to " + PARTITIONS);
         }
         try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
+            consumer.assign(List.of(pieces)); // The consumer warns of the end of another partition.
             return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
         }
     }
@@ -90,17 +92,28 @@ final class CodeTopic implements CodeLog {
 
     @Override
     public void readPieces(Upload upload, PieceReader reader) {
+        // In a topic that was copied from another cluster, the pieces may have lower offsets.
+        if (scan(upload, upload.firstOffset(), reader) && upload.firstOffset() > 0) {
+            scan(upload, 0, reader);
+        }
+    }
+
+    /** Returns whether the reader wants more pieces. */
+    private boolean scan(Upload upload, long fromOffset, PieceReader reader) {
         String prefix = piecePrefix(upload);
+        var wantsMore = new AtomicBoolean(true);
         try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
             consumer.assign(List.of(pieces));
-            consumer.seek(pieces, upload.firstOffset());
+            consumer.seek(pieces, fromOffset);
             TopicScan.read(consumer, List.of(pieces), record -> {
                 String key = new String(record.key(), StandardCharsets.UTF_8);
-                return !key.startsWith(prefix)
-                        || record.value() == null
-                        || reader.read(Integer.parseInt(key.substring(prefix.length())), record.value());
+                if (key.startsWith(prefix) && record.value() != null) {
+                    wantsMore.set(reader.read(Integer.parseInt(key.substring(prefix.length())), record.value()));
+                }
+                return wantsMore.get();
             });
         }
+        return wantsMore.get();
     }
 
     @Override

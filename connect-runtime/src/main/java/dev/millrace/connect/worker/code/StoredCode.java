@@ -39,8 +39,8 @@ final class StoredCode {
     /** The files that this worker has given to class loaders. */
     private final Map<String, Path> loaded = new ConcurrentHashMap<>();
 
-    /** Spares each piece a look-up of its upload. */
-    private volatile List<Upload> lastRead = List.of();
+    /** Spares each piece a look-up, which may reach a broker that does not know the new topic yet. */
+    private volatile List<Upload> known = List.of();
 
     StoredCode(CodeLog log, Supplier<CodeCache> cache, InstantSource clock) {
         this.log = log;
@@ -76,11 +76,12 @@ final class StoredCode {
     String begin(String digest, long sizeBytes) {
         var upload = new Upload(UUID.randomUUID().toString(), digest, sizeBytes, log.prepare(), false, clock.millis());
         log.write(upload);
+        known = List.of(upload);
         return upload.id();
     }
 
     void add(String id, int piece, byte[] bytes) {
-        Upload upload = find(id, lastRead).orElseGet(() -> require(id));
+        Upload upload = find(id, known).orElseGet(() -> require(id));
         if (upload.complete() || piece < 0 || piece >= upload.pieces() || bytes.length != upload.pieceBytes(piece)) {
             throw new CodeException(
                     Reason.INVALID,
@@ -96,7 +97,7 @@ final class StoredCode {
         Upload upload = require(id);
         download(upload);
         log.write(upload.usedAt(clock.millis()));
-        lastRead = List.of();
+        known = List.of();
     }
 
     private Upload require(String id) {
@@ -209,7 +210,7 @@ final class StoredCode {
 
     private List<Upload> read() {
         List<Upload> uploads = log.uploads();
-        lastRead = uploads;
+        known = uploads;
         return uploads;
     }
 
