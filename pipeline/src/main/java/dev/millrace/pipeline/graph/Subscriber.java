@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.internals.Topic;
 
@@ -34,13 +35,19 @@ public record Subscriber(
         if (ConfigTransformer.DEFAULT_PATTERN.matcher(regex + topics).find()) {
             return withUnknownTopics(name, Account.Kind.SINK, group); // Only the worker resolves references.
         }
+        List<Pattern> patterns;
+        try {
+            patterns = regex.isBlank() ? List.of() : List.of(Pattern.compile(regex));
+        } catch (PatternSyntaxException e) {
+            return withUnknownTopics(name, Account.Kind.SINK, group); // The validation reports it.
+        }
         return new Subscriber(
                 name,
                 Account.Kind.SINK,
                 group,
                 Set.copyOf(ConnectorDefinition.list(topics)),
                 Set.of(),
-                regex.isBlank() ? List.of() : List.of(Pattern.compile(regex)),
+                patterns,
                 !config.containsKey(ConnectorDefinition.CONSUMER_OVERRIDE + "bootstrap.servers"));
     }
 

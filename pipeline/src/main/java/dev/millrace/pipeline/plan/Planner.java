@@ -48,10 +48,12 @@ public final class Planner {
         Pipeline pipeline = ShortForm.expand(typed, topics);
         jobs.keySet().removeIf(wanted.negate());
         if (!typed.shortForm().isEmpty()) {
-            jobs.replaceAll(
-                    (name, job) -> PlannedJob.of(pipeline, name, job.code())); // The short form adds to their configs.
+            // The short form adds to their configs.
+            jobs.replaceAll((name, job) -> PlannedJob.of(pipeline, name, job.code()));
         }
-        return new Plan(Declaration.of(pipeline), jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);
+        var plan = new Plan(Declaration.of(pipeline), jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);
+        StartAfterCheck.require(plan.graph(), plan.declaration().connectors());
+        return plan;
     }
 
     private static JobCode code(Pipeline pipeline, String job) {

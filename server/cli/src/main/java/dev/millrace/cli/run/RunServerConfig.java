@@ -1,6 +1,7 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.server.UserError;
@@ -18,6 +19,9 @@ final class RunServerConfig {
 
     /** Short, so that a killed and restarted run does not wait long for its former members. */
     private static final int SESSION_TIMEOUT_MS = 6_000;
+
+    /** A job that stops writes a checkpoint of its state, which spares the next run a restoration. */
+    private static final int JOB_STOP_TIMEOUT_MS = 20_000;
 
     /** A client pauses this long whenever it has looked up a coordinator. Kafka's default is 100. */
     private static final int OWN_BROKER_RETRY_BACKOFF_MS = 10;
@@ -111,6 +115,11 @@ final class RunServerConfig {
         settings.put(
                 ServerConfig.CONNECT_PREFIX + JobSettings.STATE_DIR,
                 data.resolve("state").toString());
+        if (!part.plan().jobs().isEmpty()) {
+            settings.put(
+                    ServerConfig.CONNECT_PREFIX + WorkerConfig.TASK_SHUTDOWN_TIMEOUT_MS,
+                    Integer.toString(JOB_STOP_TIMEOUT_MS));
+        }
         settings.put("connect.offset.storage.partitions", "1");
         settings.put("connect.status.storage.partitions", "1");
         settings.put("connect.offset.flush.interval.ms", "1000");

@@ -319,6 +319,12 @@ class MillraceTest {
         }
 
         @Test
+        void names_a_wrong_pattern_of_topics() throws IOException {
+            assertThat(errorOf("connectors: {c: {" + RunCommandTest.SINK + ", topics.regex: '['}}"))
+                    .contains("pipeline.yaml:1: connector c: ", "topics.regex");
+        }
+
+        @Test
         void names_a_job_that_there_is_not() throws IOException {
             assertThat(errorOf("jobs: {j: {class: com.acme.Job}}")).contains("job j: no class com.acme.Job");
         }

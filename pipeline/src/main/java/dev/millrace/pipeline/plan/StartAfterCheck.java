@@ -1,0 +1,42 @@
+package dev.millrace.pipeline.plan;
+
+import dev.millrace.connect.plan.StartAfter;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Part;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Refuses an order in the user's own configs that workers would ignore, or wait for without end. */
+final class StartAfterCheck {
+    private StartAfterCheck() {}
+
+    /** @throws PipelineException with the line of the first such setting */
+    static void require(Graph graph, List<DeclaredConnector> declared) {
+        List<String> sources =
+                graph.of(Account.Kind.SOURCE).stream().map(Part::connector).toList();
+        for (DeclaredConnector connector : declared) {
+            String place = connector.where(StartAfter.SETTING) + ": " + StartAfter.SETTING + ": ";
+            for (String other : StartAfter.of(connector.config())) {
+                if (!sources.contains(other)) {
+                    throw new PipelineException(place + "the pipeline has no source '" + other
+                            + "' on its workers: name one of " + sources);
+                }
+                if (awaits(graph, other, connector.name(), new HashSet<>())) {
+                    throw new PipelineException(place + connector.name() + " would wait for itself: remove " + other);
+                }
+            }
+        }
+    }
+
+    private static boolean awaits(Graph graph, String part, String other, Set<String> visited) {
+        return part.equals(other)
+                || (visited.add(part)
+                        && StartAfter.of(graph.part(part).map(Part::config).orElse(Map.of())).stream()
+                                .anyMatch(next -> awaits(graph, next, other, visited)));
+    }
+}
