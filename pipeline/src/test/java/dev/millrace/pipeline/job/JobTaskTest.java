@@ -191,6 +191,11 @@ class JobTaskTest {
                 .contains("job.class", "tasks.max")
                 .doesNotContain("value.converter", "transforms", "errors.tolerance", "topics");
 
+        assertThat(worker.pluginConfig(JobConfig.CONNECTOR_CLASS))
+                .extracting(definition -> definition.name())
+                .contains("job.class")
+                .doesNotContain("value.converter");
+
         config.put("value.converter", "JsonConverter");
 
         assertThatThrownBy(() -> worker.put("wrong", config))

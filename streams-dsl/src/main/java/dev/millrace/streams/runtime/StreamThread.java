@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -54,7 +56,7 @@ public final class StreamThread implements Runnable {
     /** The longest wait for a check of the topics between two polls. */
     private static final long TOPIC_CHECK_WAIT_MS = 100;
 
-    /** No request of the admin client is needed after the thread's end. */
+    /** The longest wait for the admin client's last request. */
     private static final Duration ADMIN_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final long LAG_INTERVAL_MS = 500;
@@ -196,12 +198,15 @@ public final class StreamThread implements Runnable {
         if (open != null) {
             closeQuietly("producer", open::cutOff);
         }
+        closeQuietly("consumer", () -> removeFromGroup().get());
+    }
+
+    private Future<?> removeFromGroup() {
         var member = new RemoveMembersFromConsumerGroupOptions(
                 List.of(new MemberToRemove(engine.clients.groupInstanceId(number))));
         member.timeoutMs(LEAVE_TIMEOUT_MS);
-        closeQuietly("consumer", () -> admin.removeMembersFromConsumerGroup(engine.settings.applicationId(), member)
-                .all()
-                .get());
+        return admin.removeMembersFromConsumerGroup(engine.settings.applicationId(), member)
+                .all();
     }
 
     /** Commits, leaves the group and ends the thread. Returns at once. Any thread. */
@@ -397,7 +402,13 @@ public final class StreamThread implements Runnable {
         tasks.close();
         endSession(ProducerSession::close);
         closeQuietly("restore consumer", changelogs);
-        closeQuietly("consumer", () -> consumer.close(engine.clients.mainConsumerClosing(leavesForGood)));
+        CloseOptions options = engine.clients.mainConsumerClosing(leavesForGood);
+        closeQuietly("consumer", () -> consumer.close(options));
+        if (!joined && options.groupMembershipOperation() == CloseOptions.GroupMembershipOperation.LEAVE_GROUP) {
+            // A consumer that closes while it joins has no member id to leave with, and the group would wait for its
+            // session's end.
+            closeQuietly("consumer", this::removeFromGroup);
+        }
         closeQuietly("admin", () -> admin.close(ADMIN_CLOSE_TIMEOUT));
     }
 

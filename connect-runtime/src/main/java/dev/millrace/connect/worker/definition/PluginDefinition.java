@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the settings that a plugin defines, whatever its type. */
 public final class PluginDefinition {
 
-    /** The types of plugins that a connector's config can name. */
+    /** The types of plugins that a connector's config can name, and that the clients of Kafka Connect know. */
     public static final List<PluginType> LISTED = List.of(
             PluginType.SINK,
             PluginType.SOURCE,
@@ -28,9 +28,9 @@ public final class PluginDefinition {
 
     private PluginDefinition() {}
 
-    /** Returns the required version. Throws a {@link ConfigException} if there is none, or for a type that is not listed. */
+    /** Returns the required version. Throws a {@link ConfigException} if there is none, or for a type that no connector's config names. */
     public static Plugin requireListed(Plugin plugin, String requirement) {
-        if (!LISTED.contains(plugin.type())) {
+        if (!LISTED.contains(plugin.type()) && plugin.type() != PluginType.JOB) {
             throw new ConfigException(plugin.className() + " is a "
                     + plugin.type().title() + ": name a connector, converter, transformation or predicate");
         }
