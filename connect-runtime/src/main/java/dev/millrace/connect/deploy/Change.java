@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The difference between a connector and its declaration. Contains no secret.
  *
+ * @param job whether the connector is a job
  * @param state the connector's target state
  * @param internalTopics the state of a job after the change; empty for a connector
  */
 public record Change(
         String connector,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean job,
         Action action,
         TargetState state,
         List<Setting> settings,
@@ -28,8 +30,9 @@ public record Change(
         internalTopics = internalTopics == null ? List.of() : List.copyOf(internalTopics);
     }
 
-    public Change(String connector, Action action, TargetState state, List<Setting> settings, Outcome outcome) {
-        this(connector, action, state, settings, outcome, List.of());
+    public Change(
+            String connector, boolean job, Action action, TargetState state, List<Setting> settings, Outcome outcome) {
+        this(connector, job, action, state, settings, outcome, List.of());
     }
 
     /** The kind of a change. */
@@ -73,6 +76,6 @@ public record Change(
     }
 
     Change with(Outcome reached, List<StateForecast.Topic> forecast) {
-        return new Change(connector, action, state, settings, reached, forecast);
+        return new Change(connector, job, action, state, settings, reached, forecast);
     }
 }

@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change.Action;
 import dev.millrace.connect.deploy.ConnectCluster.Deployed;
 import dev.millrace.connect.deploy.ConnectCluster.Owner;
+import dev.millrace.connect.job.AbstractJobConnector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -88,11 +89,16 @@ final class Planner {
             if (present == null) {
                 problems.accept(Problem.error(name, "", "no such connector: millrace get lists them"));
             } else {
-                var change = new Change(name, Action.DELETE, present.state(), List.of(), Change.Outcome.NOT_APPLIED);
+                var change = new Change(
+                        name, isJob(present), Action.DELETE, present.state(), List.of(), Change.Outcome.NOT_APPLIED);
                 steps.add(new Step(change, present, null, owner(name), owner(name), claims(name)));
             }
         }
         return steps;
+    }
+
+    private static boolean isJob(Deployed connector) {
+        return connector.config().containsKey(AbstractJobConnector.APPLICATION_ID);
     }
 
     private Step step(ApplyRequest request, ApplyRequest.Wanted wanted) {
@@ -117,7 +123,7 @@ final class Planner {
                             + " or --take-over, or rename the connector"));
         }
         return new Step(
-                new Change(name, action, after.state(), settings, Change.Outcome.NOT_APPLIED),
+                new Change(name, isJob(after), action, after.state(), settings, Change.Outcome.NOT_APPLIED),
                 before,
                 after,
                 owner,

@@ -21,8 +21,11 @@ public final class ChangeText {
         for (Change change : report.changes()) {
             if (change.action() != Change.Action.NONE) {
                 boolean idle = change.action() == Change.Action.CREATE && change.state() != TargetState.RUNNING;
-                lines.add(word(change.action()) + " connector " + change.connector()
-                        + (idle ? " as " + change.state() : "") + outcome(change.outcome(), dryRun));
+                lines.add(word(change.action())
+                        + (change.job() ? " job " : " connector ")
+                        + change.connector()
+                        + (idle ? " as " + change.state() : "")
+                        + outcome(change.outcome(), dryRun));
                 if (dryRun || (change.action() == Change.Action.UPDATE && change.outcome() == Change.Outcome.APPLIED)) {
                     lines.addAll(settings(change.settings()));
                 }

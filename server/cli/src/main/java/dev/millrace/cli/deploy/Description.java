@@ -9,6 +9,7 @@ import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.pipeline.job.StateSetting;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,11 @@ public record Description(
         lines.add(name + ": " + status.type() + ", target state " + target
                 + (deployment == null ? "" : ", deployment " + deployment));
         lines.add("");
-        config.forEach((setting, value) -> lines.addAll(ChangeText.setting("  ", setting, value)));
+        config.forEach((setting, value) -> {
+            if (!(status.isJob() && setting.equals(StateSetting.NAME))) { // A long outline for programs.
+                lines.addAll(ChangeText.setting("  ", setting, value));
+            }
+        });
         lines.add("");
         List<String> header = new ArrayList<>(List.of("part", "state", "worker"));
         if (details != null) {
