@@ -163,6 +163,11 @@ final class ConfigValidator {
         if (plugin.type() == PluginType.JOB) {
             Map<String, String> refusals = new LinkedHashMap<>(clients.refusalsOfJob(owner(config)));
             refusals.putAll(JobValidation.refusalOfCode(config, codeCheck));
+            withNulls.forEach((name, value) -> {
+                if (value == null) {
+                    refusals.put(name, name + " is null: give it a value, or remove it");
+                }
+            });
             return JobValidation.of(config, common, own, refusals);
         }
         Map<String, ConfigValue> values = new LinkedHashMap<>(common.validateAll(config));

@@ -197,8 +197,9 @@ class JobTaskTest {
                 .doesNotContain("value.converter");
 
         config.put("value.converter", "JsonConverter");
+        config.put("job.settings.input", null);
 
         assertThatThrownBy(() -> worker.put("wrong", config))
-                .hasMessageContaining("a job has no setting value.converter");
+                .hasMessageContainingAll("a job has no setting value.converter", "job.settings.input is null");
     }
 }
