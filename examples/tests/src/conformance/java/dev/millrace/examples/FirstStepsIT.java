@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class FirstStepsIT {
 
-    private static final String SALES = "SELECT country || ' ' || orders || ' ' || (total + 0) AS line FROM sales ORDER BY 1";
+    private static final String SALES =
+            "SELECT country || ' ' || orders || ' ' || (total + 0) AS line FROM sales ORDER BY 1";
     private static final List<String> TOTALS = List.of("DE 3 335.15", "NL 2 57.5", "US 3 203.39");
 
     private Terminal terminal;
@@ -56,7 +57,8 @@ class FirstStepsIT {
         assertThat(terminal.run("bin/millrace run 'my shop'")).contains("Sales by country", "335.15");
         assertThat(lines("my shop/report.db", SALES)).isEqualTo(TOTALS);
 
-        Jdbi.create("jdbc:sqlite:" + terminal.resolve("my shop/report.db")).useHandle(handle -> handle.execute("DELETE FROM sales"));
+        Jdbi.create("jdbc:sqlite:" + terminal.resolve("my shop/report.db"))
+                .useHandle(handle -> handle.execute("DELETE FROM sales"));
         String url = "http://127.0.0.1:" + FreePorts.next();
         Command server = terminal.start(
                 "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=" + url);

@@ -5,6 +5,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,13 @@ public record Location(
 
     private static final Pattern URL = Pattern.compile("(?is)jdbc:.*|[a-z][a-z0-9]+://.*");
     private static final Pattern DATABASE_FILE = Pattern.compile("(?is).*\\.(db|sqlite|sqlite3)");
-    private static final Pattern EMBEDDED = Pattern.compile("(?s)(jdbc:sqlite:|jdbc:h2:(?:file:)?)([^:?;~]+)([?;].*|)");
+    private static final Pattern SQLITE = Pattern.compile("(?s)jdbc:sqlite:(?!file:|:)([^?]+)(.*)");
+    private static final Pattern H2 = Pattern.compile("(?s)jdbc:h2:(?:file:)?+(?!\\w+:|~)([^;]+)(.*)");
+
+    /** A relative path in a URI of SQLite, or on another file system of H2. */
+    private static final Pattern OTHER_RELATIVE =
+            Pattern.compile("(?s)(jdbc:sqlite:file:|jdbc:h2:(?:(?:file|nio|async|retry):)++)([^/:~].*)");
+
     private static final Pattern DATA_FILE =
             Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet)(\\.gz)?|.*\\.txt\\.gz");
     private static final String H2_SUFFIX = ".mv.db";
@@ -27,11 +34,17 @@ public record Location(
 
     /** Reads an argument. Relative paths begin in a folder. */
     public static Location of(String argument, Path folder) {
-        var embedded = EMBEDDED.matcher(argument);
-        if (embedded.matches()) {
-            boolean h2 = embedded.group(1).startsWith("jdbc:h2:");
-            Path file = folder.resolve(embedded.group(2)).normalize();
-            return embedded(h2 ? Path.of(file + H2_SUFFIX) : file, h2, embedded.group(3));
+        Matcher sqlite = SQLITE.matcher(argument);
+        if (sqlite.matches()) {
+            return embedded(folder.resolve(sqlite.group(1)).normalize(), false, sqlite.group(2));
+        }
+        Matcher h2 = H2.matcher(argument);
+        if (h2.matches()) {
+            return embedded(folder.resolve(h2.group(1) + H2_SUFFIX).normalize(), true, h2.group(2));
+        }
+        Matcher other = OTHER_RELATIVE.matcher(argument);
+        if (other.matches()) {
+            return new Location(other.group(1) + folder + "/" + other.group(2), true, null);
         }
         if (URL.matcher(argument).matches()) {
             return new Location(argument, true, null);

@@ -108,6 +108,21 @@ class GeneratedPipelineTest {
         assertThatThrownBy(() -> copy(from, "a.db")).hasMessageEndingWith("does not exist: check the path");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a.mv.db, jdbc:h2:file:HERE/a",
+        "jdbc:h2:./a;MODE=MySQL, jdbc:h2:file:HERE/a;MODE=MySQL",
+        "jdbc:h2:nio:a, jdbc:h2:nio:HERE/a",
+        "jdbc:h2:file:~/a, jdbc:h2:file:~/a",
+        "jdbc:h2:mem:a, jdbc:h2:mem:a",
+        "jdbc:sqlite:12:00.db?busy_timeout=1, jdbc:sqlite:HERE/12:00.db?busy_timeout=1",
+        "jdbc:sqlite:file:a.db?mode=ro, jdbc:sqlite:file:HERE/a.db?mode=ro",
+        "jdbc:sqlite::memory:, jdbc:sqlite::memory:"
+    })
+    void the_file_of_a_database_is_relative_to_the_working_folder(String argument, String url) {
+        assertThat(Location.of(argument, folder).value()).isEqualTo(url.replace("HERE", folder.toString()));
+    }
+
     @Test
     void a_mistake_names_the_argument() {
         assertThatThrownBy(() -> configs(copy("orders.csv", "a.db", List.of("orders"), null, false)))
