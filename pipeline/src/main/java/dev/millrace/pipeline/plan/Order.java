@@ -10,6 +10,8 @@ import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -84,13 +86,17 @@ final class Order {
         jobs.values().forEach(job -> tables.addAll(job.tables()));
         List<JobTopics> writers =
                 writersOf(tables::contains).stream().map(jobs::get).toList();
+        Set<String> upstream = new HashSet<>(tables);
+        writers.forEach(job -> upstream.addAll(job.inputs()));
         Set<String> found = new TreeSet<>();
         sources.forEach((name, source) -> {
             Set<String> topics = PlannedTopics.of(source.config(), Set.of(), Set.of());
-            if ((topics.isEmpty() && !tables.isEmpty())
+            List<Topics> families = ShortForm.topicsOf(source.config());
+            if ((topics.isEmpty() && families.isEmpty() && !tables.isEmpty())
                     || topics.stream()
                             .anyMatch(topic ->
-                                    tables.contains(topic) || writers.stream().anyMatch(job -> job.reads(topic)))) {
+                                    tables.contains(topic) || writers.stream().anyMatch(job -> job.reads(topic)))
+                    || families.stream().anyMatch(family -> upstream.stream().anyMatch(family::includes))) {
                 found.add(name);
             }
         });

@@ -56,6 +56,18 @@ class OrderTest {
     }
 
     @Test
+    void a_database_comes_first_if_its_prefix_or_its_tables_show_that_it_has_a_table() {
+        String jdbc = "dev.millrace.connector.jdbc.JdbcSourceConnector";
+        parts.clear();
+        parts.add(source(
+                "crm",
+                Map.of("connector.class", jdbc, "topic.prefix", "crm.", "errors.deadletterqueue.topic.name", "bad")));
+        parts.add(source("shop", Map.of("connector.class", jdbc, "topic.prefix", "shop.", "table.patterns", "orders")));
+        job("sales", Set.of("shop.orders", "crm.customers"), Set.of("crm.customers"), "sales");
+        assertThat(order(Input.PAUSING)).containsExactlyInAnyOrder("shop start.after=crm", "sales start.after=crm");
+    }
+
+    @Test
     void a_continuous_pipeline_awaits_only_sources_that_are_known_to_catch_up() {
         job("sales", Set.of("orders", "customers"), Set.of("customers"), "sales");
         assertThat(order(Input.CONTINUOUS, "sales"))

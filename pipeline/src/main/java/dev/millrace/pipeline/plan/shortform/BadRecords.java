@@ -4,12 +4,16 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Sets bad records aside if the pipeline has {@code tolerance: all}. Otherwise the first one fails its part. */
+/**
+ * Sets bad records aside if the pipeline has {@code tolerance: all}. Otherwise the first one fails its part. Malformed input
+ * has a topic of its own, since it is in the pipeline's format, and dead letters are not.
+ */
 final class BadRecords {
 
     /** A dead letter is larger than its record, which may have been too large itself. */
@@ -18,49 +22,54 @@ final class BadRecords {
 
     private static final String LOG_AND_CONTINUE = "org.apache.kafka.streams.errors.LogAndContinue";
 
-    private final Pipeline.Errors errors;
+    private final boolean tolerated;
+    private final String malformed;
+    private final String deadLetters;
     private final Set<String> topics;
 
-    BadRecords(Pipeline.Errors errors) {
-        this.errors = errors;
-        this.topics = new LinkedHashSet<>(errors.deadLetterTopics());
+    BadRecords(Pipeline pipeline) {
+        List<String> listed = pipeline.errors().deadLetterTopics();
+        this.tolerated = pipeline.errors().tolerated();
+        this.malformed = listed.isEmpty() ? pipeline.name() + "-malformed" : listed.get(0);
+        this.deadLetters = listed.isEmpty() ? pipeline.name() + "-errors" : listed.get(listed.size() - 1);
+        this.topics = new LinkedHashSet<>(listed);
     }
 
+    /** Call it after the source's transformations are added. */
     void addTo(Draft source, SourceType type) {
-        String topic = topic(source.connectorName() + "-malformed");
-        if (errors.tolerated() && type.setAside(topic, source)) {
-            topics.add(topic);
-        }
-        addTo(source);
-    }
-
-    void addTo(Draft draft) {
-        if (errors.tolerated()) {
-            draft.set("errors.tolerance", "all");
-            draft.set(ConnectorDefinition.DLQ_TOPIC, topic(draft.connectorName() + "-errors"));
-            draft.set("errors.deadletterqueue.context.headers.enable", "true");
-            topics.add(draft.config().get(ConnectorDefinition.DLQ_TOPIC));
+        if (tolerated) {
+            type.setAside(malformed, source).ifPresent(topic -> {
+                topics.add(topic);
+                source.exemptFromTransforms(topic);
+            });
+            tolerate(source);
         }
     }
 
-    /** @param connectorName the job's name on the workers */
-    void addTo(Map<String, String> job, String connectorName) {
-        if (errors.tolerated()) {
+    /** A sink of bad records has nowhere to put its own. */
+    void addTo(Draft sink, Subscription subscription) {
+        if (tolerated && !subscription.reads(Topics.one(deadLetters))) {
+            tolerate(sink);
+        }
+    }
+
+    void addTo(Map<String, String> job) {
+        if (tolerated) {
             job.putIfAbsent("deserialization.exception.handler", LOG_AND_CONTINUE + "ExceptionHandler");
             job.putIfAbsent("processing.exception.handler", LOG_AND_CONTINUE + "ProcessingExceptionHandler");
-            topics.add(job.computeIfAbsent(
-                    "errors.dead.letter.queue.topic.name", setting -> topic(connectorName + "-errors")));
+            topics.add(job.computeIfAbsent("errors.dead.letter.queue.topic.name", setting -> deadLetters));
         }
+    }
+
+    private void tolerate(Draft draft) {
+        draft.set("errors.tolerance", "all");
+        draft.set(ConnectorDefinition.DLQ_TOPIC, deadLetters);
+        draft.set("errors.deadletterqueue.context.headers.enable", "true");
+        topics.add(draft.get(ConnectorDefinition.DLQ_TOPIC));
     }
 
     /** Returns the key {@code errors} with the topics so far. */
     Pipeline.Errors errors() {
-        return new Pipeline.Errors(errors.tolerated(), List.copyOf(topics));
-    }
-
-    private String topic(String own) {
-        return errors.deadLetterTopics().isEmpty()
-                ? own
-                : errors.deadLetterTopics().get(0);
+        return new Pipeline.Errors(tolerated, List.copyOf(topics));
     }
 }

@@ -38,7 +38,7 @@ public final class ShortForm {
     private ShortForm(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
         this.pipeline = pipeline;
         this.jobTopics = jobTopics;
-        this.badRecords = new BadRecords(pipeline.errors());
+        this.badRecords = new BadRecords(pipeline);
         this.converters = new Converters(pipeline);
         this.topics = new LinkedHashMap<>(pipeline.topics());
     }
@@ -51,6 +51,11 @@ public final class ShortForm {
      */
     public static Pipeline expand(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
         return pipeline.shortForm().isEmpty() ? pipeline : new ShortForm(pipeline, jobTopics).expand();
+    }
+
+    /** Returns the topics of a source with this config; none if they are not known before it runs. */
+    public static List<Topics> topicsOf(Map<String, String> source) {
+        return Writer.topicsOf(Types.ofSource(source), source);
     }
 
     private Pipeline expand() {
@@ -113,7 +118,7 @@ public final class ShortForm {
             requireOnePartition(input.topics().get(0).start(), sink);
         }
         draft.set("consumer.override.isolation.level", "read_committed");
-        badRecords.addTo(draft);
+        badRecords.addTo(draft, subscription);
         converters.add(sink.endpoint().place(), input.topics());
         sources.forEach(source -> connect(source, draft, type, input));
     }
@@ -210,7 +215,7 @@ public final class ShortForm {
             if (format != converters.ofPipeline()) {
                 config.putIfAbsent("format", format.text());
             }
-            badRecords.addTo(config, PartNames.onWorkers(pipeline, name));
+            badRecords.addTo(config);
             jobs.put(
                     name,
                     new Pipeline.Job(
@@ -220,6 +225,7 @@ public final class ShortForm {
     }
 
     private Pipeline assemble(boolean finite, Map<String, Pipeline.Job> jobs) {
+        List<Pipeline.View> show = Views.resolve(pipeline.show(), drafts);
         Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
         Map<List<String>, List<String>> origins = new HashMap<>();
         for (Draft draft : drafts) {
@@ -245,7 +251,7 @@ public final class ShortForm {
                 connectors,
                 jobs,
                 errors,
-                Views.resolve(pipeline.show(), drafts),
+                show,
                 new Places(pipeline.places().file(), pipeline.places().lines(), origins));
     }
 }

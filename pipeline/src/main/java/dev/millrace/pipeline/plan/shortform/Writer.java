@@ -20,9 +20,14 @@ record Writer(Place place, @Nullable List<Topics> topics) {
             Pattern.compile("(?s)transforms\\.[^.]+\\.(type=.*(Router|Topic).*|set=(.*[;\\n])?\\s*topic\\s*=(?!=).*)");
 
     static Writer ofSource(Place place, SourceType type, Map<String, String> config) {
-        List<Topics> topics = type.topics(config);
+        List<Topics> topics = topicsOf(type, config);
+        return new Writer(place, topics.isEmpty() ? null : topics);
+    }
+
+    /** Returns none if a transformation may change them. */
+    static List<Topics> topicsOf(SourceType type, Map<String, String> config) {
         boolean routes = config.entrySet().stream().map(Object::toString).anyMatch(ROUTER.asMatchPredicate());
-        return new Writer(place, routes || topics.isEmpty() ? null : topics);
+        return routes ? List.of() : type.topics(config);
     }
 
     static Writer ofJob(Place place, @Nullable JobTopics topics) {

@@ -185,14 +185,16 @@ class ShortFormTest {
     @Test
     void tolerated_errors_go_to_topics_that_the_summary_counts() throws IOException {
         Pipeline pipeline = expand("""
-                sources: {orders: {path: a.csv}}
+                sources: {orders: {path: a.csv, where: value.paid}}
                 jobs: {sum: {class: Sum}}
                 sinks: {out: {path: out}}
                 errors: {tolerance: all}
                 """);
 
-        assertThat(pipeline.errors().deadLetterTopics())
-                .containsExactly("job-orders-malformed", "job-orders-errors", "job-out-errors", "job-sum-errors");
+        assertThat(pipeline.errors().deadLetterTopics()).containsExactly("job-malformed", "job-errors");
+        assertThat(pipeline.connectors().get("job-orders"))
+                .containsEntry("transforms.where.predicate", "set-aside")
+                .containsEntry("predicates.set-aside.pattern", "job-malformed");
         assertThat(pipeline.topics().keySet()).containsAll(pipeline.errors().deadLetterTopics());
         assertThat(pipeline.connectors().get("job-out")).containsEntry("topics", "sales-by-day");
     }

@@ -7,6 +7,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -103,10 +104,10 @@ final class CsvSource implements SourceType {
     }
 
     @Override
-    public boolean setAside(String topic, Draft draft) {
+    public Optional<String> setAside(String topic, Draft draft) {
         draft.set("malformed.rows", "dead-letter");
         draft.set("malformed.rows.topic", topic);
-        return true;
+        return Optional.of(draft.get("malformed.rows.topic"));
     }
 
     /** Returns whether a connector of any type would read this file, if it existed. */

@@ -17,6 +17,8 @@ import java.util.Set;
 public final class Draft {
 
     private static final String TRANSFORMS = "transforms";
+    private static final String PREDICATES = "predicates";
+    private static final String EXEMPT = "set-aside";
 
     private final Endpoint endpoint;
     private final String connectorName;
@@ -24,6 +26,7 @@ public final class Draft {
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final Map<String, Place> origins = new HashMap<>();
     private final List<String> transforms = new ArrayList<>();
+    private final List<String> predicates = new ArrayList<>();
 
     /** @param directory the base of relative paths, on the workers */
     public Draft(Endpoint endpoint, String connectorName, Path directory) {
@@ -73,6 +76,25 @@ public final class Draft {
         return TRANSFORMS + "." + alias + ".";
     }
 
+    /** Lets the records of a topic pass the transformations that are added so far. */
+    public void exemptFromTransforms(String topic) {
+        if (transforms.isEmpty()) {
+            return;
+        }
+        set(PREDICATES + "." + EXEMPT + ".type", "org.apache.kafka.connect.transforms.predicates.TopicNameMatches");
+        set(PREDICATES + "." + EXEMPT + ".pattern", Topics.literal(topic));
+        for (String alias : transforms) {
+            set(TRANSFORMS + "." + alias + ".predicate", EXEMPT);
+            set(TRANSFORMS + "." + alias + ".negate", "true");
+        }
+        predicates.add(EXEMPT);
+    }
+
+    /** Returns the value that counts; empty without one. */
+    public String get(String setting) {
+        return endpoint.config().getOrDefault(setting, settings.getOrDefault(setting, ""));
+    }
+
     /** Returns whether {@code config} has a setting. */
     public boolean isGiven(String setting) {
         return endpoint.config().containsKey(setting);
@@ -81,12 +103,17 @@ public final class Draft {
     public Map<String, String> config() {
         Map<String, String> config = new LinkedHashMap<>(settings);
         config.putAll(endpoint.config());
-        Set<String> aliases = new LinkedHashSet<>(ConnectorDefinition.list(config.get(TRANSFORMS)));
-        if (aliases.addAll(transforms)) {
-            config.put(TRANSFORMS, String.join(",", aliases));
-        }
+        append(config, TRANSFORMS, transforms);
+        append(config, PREDICATES, predicates);
         config.put("name", connectorName);
         return config;
+    }
+
+    private static void append(Map<String, String> config, String chain, List<String> added) {
+        Set<String> aliases = new LinkedHashSet<>(ConnectorDefinition.list(config.get(chain)));
+        if (aliases.addAll(added)) {
+            config.put(chain, String.join(",", aliases));
+        }
     }
 
     /** Returns the typed key for each setting, and for each item that {@link #add} has added. */

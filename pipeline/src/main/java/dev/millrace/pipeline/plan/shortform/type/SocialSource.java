@@ -4,6 +4,7 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Source;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** New posts of a social network. */
@@ -49,9 +50,9 @@ final class SocialSource implements SourceType {
     }
 
     @Override
-    public boolean setAside(String topic, Draft draft) {
+    public Optional<String> setAside(String topic, Draft draft) {
         draft.set("malformed.messages", "dead-letter");
         draft.set("malformed.messages.topic", topic);
-        return true;
+        return Optional.of(draft.get("malformed.messages.topic"));
     }
 }

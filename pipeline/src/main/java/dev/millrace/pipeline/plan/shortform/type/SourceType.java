@@ -4,6 +4,7 @@ import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Source;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Translates the sources of one type. The methods that take a config also serve entries of {@code connectors:}. */
@@ -40,9 +41,9 @@ public interface SourceType {
     /** Makes the validation of a connector refuse an input without this column, where the type can. */
     default void requireColumn(String column, Place origin, Draft draft) {}
 
-    /** Sets malformed input aside, which never becomes a record. Returns whether the type has any. */
-    default boolean setAside(String topic, Draft draft) {
-        return false;
+    /** Sets malformed input aside, which never becomes a record. Returns its topic, if the type has such input. */
+    default Optional<String> setAside(String topic, Draft draft) {
+        return Optional.empty();
     }
 
     /** Makes the key of fields of the value. */
