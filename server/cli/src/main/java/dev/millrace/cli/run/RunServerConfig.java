@@ -7,10 +7,13 @@ import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +100,10 @@ final class RunServerConfig {
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
         }
+        String providers = providersOf(part.whole().connectors().values());
+        if (!providers.isEmpty()) {
+            settings.putIfAbsent("connect.config.providers", providers);
+        }
         String group = group(part);
         settings.put("connect.group.id", group);
         // A run watches its tasks in this process, and ends at a failure. Its worker's id is the same after a crash.
@@ -135,6 +142,15 @@ final class RunServerConfig {
                         .mapToLong(topic -> Objects.requireNonNullElse(topic.partitions(), 1))
                         .sum()
                 <= LARGE_BATCH_PARTITIONS_MAX;
+    }
+
+    /** Returns the config providers that connectors refer to and that need no class, with commas. */
+    static String providersOf(Collection<Map<String, String>> connectors) {
+        return Stream.of("env", "file", "dir")
+                .filter(provider -> connectors.stream()
+                        .flatMap(config -> config.values().stream())
+                        .anyMatch(value -> value.contains("${" + provider + ":")))
+                .collect(Collectors.joining(","));
     }
 
     /** Returns the topic with the connectors' configs, unless an override names another. */

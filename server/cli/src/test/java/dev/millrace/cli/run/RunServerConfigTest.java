@@ -37,6 +37,13 @@ class RunServerConfigTest {
     }
 
     @Test
+    void turns_on_only_the_config_providers_that_connectors_refer_to() {
+        assertThat(RunServerConfig.providersOf(List.of(Map.of("url", "db?password=${env:DB}", "index", "${field:id}"))))
+                .isEqualTo("env");
+        assertThat(worker(true, true)).doesNotContainKey("config.providers");
+    }
+
+    @Test
     void enlarges_batches_only_for_few_partitions() {
         assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(16, null, Map.of()))))
                 .containsEntry("producer.batch.size", "524288");
