@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The contents of a connector file, a folder of them, or a pipeline.
  *
- * @param name the {@code name:} in a pipeline file, or null
+ * @param name the deployment: the {@code name:} in a pipeline file, or the folder's name for the short form; else null
  * @param pipeline null for connector files
  * @param skipped the subfolders and YAML files in a folder of connector files
  * @param errors one line for each connector file that can't be used
@@ -66,7 +66,7 @@ public record Declaration(
                     lines,
                     keys));
         });
-        boolean named = places.has("name");
+        boolean named = places.has("name") || places.has("sources") || places.has("sinks");
         return new Declaration(
                 named ? pipeline.name() : null, Kind.PIPELINE, List.copyOf(connectors), pipeline, List.of(), List.of());
     }

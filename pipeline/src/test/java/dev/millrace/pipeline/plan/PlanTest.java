@@ -33,6 +33,17 @@ class PlanTest {
     }
 
     @Test
+    void the_short_form_without_a_name_is_deployed_under_that_of_its_folder(@TempDir Path parent) throws IOException {
+        Path folder = Files.createDirectory(parent.resolve("shop"));
+        Files.writeString(folder.resolve("pipeline.yaml"), "sources: {orders: {path: orders.csv}}");
+
+        assertThat(Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(folder))
+                        .declaration()
+                        .name())
+                .isEqualTo("shop");
+    }
+
+    @Test
     void sources_and_jobs_claim_their_topics_and_plain_connectors_claim_none(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("orders.csv"), "id\n1\n");
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
