@@ -135,7 +135,7 @@ public final class ShortForm {
                     .error("the sink would write to the input of "
                             + source.writer().place() + ": " + remedy);
         });
-        type.hideTargets(sink.config(), source.draft());
+        type.hideTargets(sink.config(), input, source.draft());
         Endpoint origin = source.source().endpoint();
         if (!written.isEmpty() && own.containsAll(written) && !origin.config().containsKey("transforms")) {
             Expressions.columns(endpoint).forEach((column, place) -> {

@@ -38,6 +38,7 @@ final class JdbcSink implements SinkType {
         draft.set("auto.evolve", "true");
         draft.set("auto.evolve.required", "true");
         draft.set("replace.null.with.default", "false");
+        draft.set("string.output.value.column.name", "record_value");
         String keys =
                 sink.endpoint().config().getOrDefault("pk.mode", "auto").strip().toLowerCase(Locale.ROOT);
         draft.set("pk.mode", keys);
@@ -57,7 +58,7 @@ final class JdbcSink implements SinkType {
     }
 
     @Override
-    public void hideTargets(Map<String, String> sink, Draft source) {
+    public void hideTargets(Map<String, String> sink, Input input, Draft source) {
         if (!(Types.ofSource(source.config()) instanceof JdbcSource)
                 || !DatabaseUrl.isSameDatabase(sink, source.config())
                 || JdbcSource.isQuery(source.config())) {
@@ -66,8 +67,13 @@ final class JdbcSink implements SinkType {
         String format = sink.getOrDefault(TABLE, TOPIC);
         String schema =
                 DatabaseUrl.isSame(sink, source.config()) || format.contains(".") ? "" : DatabaseUrl.schema(sink);
-        if (!schema.isEmpty() || !format.equals(TOPIC)) {
-            JdbcSource.exclude((schema.isEmpty() ? "" : schema + ".") + format.replace(TOPIC, "*"), source);
+        for (Topics topics : input.topics()) {
+            String table = (schema.isEmpty() ? "" : schema + ".")
+                    + format.replace(TOPIC, topics.isOne() ? topics.target() : "*");
+            // A name without a schema would also hide a named table of another schema.
+            if (table.contains(".") || !JdbcSource.namesEachTable(source.config())) {
+                JdbcSource.exclude(table, source);
+            }
         }
     }
 

@@ -99,16 +99,16 @@ final class JdbcSource implements SourceType {
         if (isQuery(config)) {
             return List.of(Topics.one(prefix));
         }
-        List<String> tables = ConnectorDefinition.list(config.getOrDefault(PATTERNS, config.get(NAMES)));
+        List<String> tables = tables(config);
         List<Topics> named = tables.stream()
                 .map(table -> Topics.table(prefix, withoutSchema(table)))
                 .distinct()
                 .toList();
         // The connector tells tables apart whose topics would be the same.
-        boolean areKnown = tables.stream().noneMatch(table -> table.contains("*"))
+        boolean areKnown = namesEachTable(config)
                 && (!config.containsKey(PATTERNS) || named.size() == tables.size())
                 && !config.containsKey(TOPIC_FORMAT);
-        if (areKnown && !named.isEmpty()) {
+        if (areKnown) {
             return named;
         }
         return prefix.isEmpty() ? List.of() : List.of(Topics.tables(prefix));
@@ -140,6 +140,14 @@ final class JdbcSource implements SourceType {
                                 ConnectorDefinition.list(config.get(PATTERNS)).stream()
                                         .map(Topics::glob))
                         .anyMatch(pattern -> matches(pattern, table) || matches(pattern, schema + "." + table));
+    }
+
+    static boolean namesEachTable(Map<String, String> config) {
+        return !tables(config).isEmpty() && tables(config).stream().noneMatch(table -> table.contains("*"));
+    }
+
+    private static List<String> tables(Map<String, String> config) {
+        return ConnectorDefinition.list(config.getOrDefault(PATTERNS, config.get(NAMES)));
     }
 
     /** Leaves out the tables that match a pattern with {@code *}. */

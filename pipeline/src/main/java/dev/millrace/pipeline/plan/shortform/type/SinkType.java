@@ -47,7 +47,7 @@ public interface SinkType {
     }
 
     /** Keeps a source from finding the targets of a sink with this config among its input, where the type can. */
-    default void hideTargets(Map<String, String> sink, Draft source) {}
+    default void hideTargets(Map<String, String> sink, Input input, Draft source) {}
 
     /**
      * Returns the remedy if the sink would write to the input of a source.
