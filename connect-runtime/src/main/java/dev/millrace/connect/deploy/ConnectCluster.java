@@ -41,6 +41,11 @@ public interface ConnectCluster {
         return StateForecast.NONE;
     }
 
+    /** Returns a job's config with its consent to the state that it would leave behind. Any other config stays as it is. */
+    default Map<String, String> discardingState(Map<String, String> config) {
+        return config;
+    }
+
     /** Returns the topics that don't exist, and reports those that differ or can't be created. */
     List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems);
 

@@ -40,6 +40,9 @@ public abstract class AbstractJobConnector extends Connector {
     public abstract StateForecast forecast(
             Map<String, String> config, Admin admin, Supplier<Consumer<byte[], byte[]>> readers);
 
+    /** Returns a config with which the job agrees to leave these of its topics behind. */
+    public abstract Map<String, String> discarding(Map<String, String> config, List<String> topics);
+
     @Override
     public final void start(Map<String, String> config) {
         this.config = Map.copyOf(config);

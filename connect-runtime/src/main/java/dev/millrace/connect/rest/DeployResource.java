@@ -7,6 +7,7 @@ import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.deploy.history.ConnectorHistory;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
+import dev.millrace.connect.deploy.history.Rollback.Options;
 import dev.millrace.connect.deploy.history.SavedOffsets;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -52,7 +53,14 @@ public final class DeployResource {
     }
 
     /** The body of a rollback. */
-    public record Rollback(@Nullable Integer revision, boolean dryRun) {}
+    public record Rollback(
+            @Nullable Integer revision,
+            boolean dryRun,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean discardState) {
+        Options options() {
+            return new Options(dryRun, discardState);
+        }
+    }
 
     /** Returns the version of these routes. Clients recognize a Millrace worker by it. */
     @GET
@@ -95,7 +103,7 @@ public final class DeployResource {
     @Path("/deployments/{deployment}/rollback")
     public ApplyReport rollbackDeployment(@PathParam("deployment") String deployment, @Nullable Rollback body) {
         Rollback rollback = required(body);
-        return deployments.rollbackDeployment(deployment, rollback.revision(), rollback.dryRun());
+        return deployments.rollbackDeployment(deployment, rollback.revision(), rollback.options());
     }
 
     @GET
@@ -114,7 +122,7 @@ public final class DeployResource {
     @Path("/connectors/{connector}/rollback")
     public ApplyReport rollback(@PathParam("connector") String connector, @Nullable Rollback body) {
         Rollback rollback = required(body);
-        return deployments.rollback(connector, rollback.revision(), rollback.dryRun());
+        return deployments.rollback(connector, rollback.revision(), rollback.options());
     }
 
     @GET

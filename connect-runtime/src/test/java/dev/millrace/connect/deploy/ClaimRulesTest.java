@@ -80,7 +80,8 @@ class ClaimRulesTest {
             Rollout.delete(cluster, List.of(), List.of("shop"), false);
 
             assertThat(apply("bank", "bank-in", "orders").failed()).isFalse();
-            assertThat(new Rollback(cluster, cluster.inventory(), false).deployment("shop", null))
+            assertThat(new Rollback(cluster, cluster.inventory(), new Rollback.Options(false, false))
+                            .deployment("shop", null))
                     .get()
                     .matches(ApplyReport::failed);
         }

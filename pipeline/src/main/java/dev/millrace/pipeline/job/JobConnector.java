@@ -4,6 +4,7 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.streams.runtime.LastTopology;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -37,6 +38,11 @@ public final class JobConnector extends AbstractJobConnector {
                 throw new InterruptException(e);
             }
         });
+    }
+
+    @Override
+    public Map<String, String> discarding(Map<String, String> config, List<String> topics) {
+        return StateSetting.discarding(config, topics);
     }
 
     @Override

@@ -9,9 +9,11 @@ import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.evolution.Continuation;
 import dev.millrace.streams.evolution.StateOutline;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The setting {@value #NAME}, which has a job's {@link StateOutline} as JSON. With it, a worker applies the job's own rule for changed
@@ -72,6 +74,26 @@ public final class StateSetting {
                                 "the job refuses to start if a topic that it leaves behind gets records before the change: to agree, set "
                                         + StateOutline.DISCARD_SETTING + "=" + String.join(",", empty)
                                         + " in the job's config"));
+    }
+
+    /** Adds topics to those that a config agrees to leave behind. Its setting has to be usable. */
+    static Map<String, String> discarding(Map<String, String> config, List<String> topics) {
+        StateOutline outline;
+        try {
+            outline = JSON.readValue(config.get(NAME), StateOutline.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(NAME + " is not usable", e);
+        }
+        List<String> discard = Stream.concat(outline.discard().stream(), topics.stream())
+                .distinct()
+                .toList();
+        Map<String, String> changed = new HashMap<>(config);
+        changed.put(JobConnector.CONFIG_PREFIX + StateOutline.DISCARD_SETTING, String.join(",", discard));
+        changed.put(
+                NAME,
+                of(new StateOutline(
+                        outline.applicationId(), outline.roles(), outline.aggregates(), outline.keep(), discard)));
+        return changed;
     }
 
     private static String refusal(TopologyException cause) {

@@ -19,13 +19,16 @@ public final class Rollback {
     private final ConnectCluster cluster;
     private final Inventory inventory;
     private final History history;
-    private final boolean dryRun;
+    private final Options options;
 
-    public Rollback(ConnectCluster cluster, Inventory inventory, boolean dryRun) {
+    /** @param discardState whether a job may leave state behind that its earlier version does not use */
+    public record Options(boolean dryRun, boolean discardState) {}
+
+    public Rollback(ConnectCluster cluster, Inventory inventory, Options options) {
         this.cluster = cluster;
         this.inventory = inventory;
         this.history = inventory.history();
-        this.dryRun = dryRun;
+        this.options = options;
     }
 
     /**
@@ -104,14 +107,15 @@ public final class Rollback {
 
     /** A deleted connector comes back in its last state. */
     private Wanted wanted(String name, Revision revision) {
+        Map<String, String> config = inventory.forms().revealed(revision.config());
         return new Wanted(
                 name,
-                inventory.forms().revealed(revision.config()),
+                options.discardState() ? cluster.discardingState(config) : config,
                 history.newest(name).orElseThrow().state(),
                 revision.claims());
     }
 
     private ApplyRequest request(@Nullable String deployment, List<Wanted> connectors) {
-        return new ApplyRequest(deployment, connectors, List.of(), Flag.dryRunIf(dryRun));
+        return new ApplyRequest(deployment, connectors, List.of(), Flag.dryRunIf(options.dryRun()));
     }
 }

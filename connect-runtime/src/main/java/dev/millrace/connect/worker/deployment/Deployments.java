@@ -64,16 +64,16 @@ public final class Deployments {
     }
 
     /** See {@link Rollback#connector}. */
-    public ApplyReport rollback(String name, @Nullable Integer number, boolean dryRun) {
-        return change(store -> new Rollback(cluster(store), store.inventory(), dryRun).connector(name, number))
+    public ApplyReport rollback(String name, @Nullable Integer number, Rollback.Options options) {
+        return change(store -> new Rollback(cluster(store), store.inventory(), options).connector(name, number))
                 .orElseThrow(() -> RequestRefusedException.notFound("connector " + name + " has no "
                         + (number == null ? "earlier config" : "revision " + number)
                         + ": millrace history lists its revisions"));
     }
 
     /** See {@link Rollback#deployment}. */
-    public ApplyReport rollbackDeployment(String name, @Nullable Integer number, boolean dryRun) {
-        return change(store -> new Rollback(cluster(store), store.inventory(), dryRun).deployment(name, number))
+    public ApplyReport rollbackDeployment(String name, @Nullable Integer number, Rollback.Options options) {
+        return change(store -> new Rollback(cluster(store), store.inventory(), options).deployment(name, number))
                 .orElseThrow(() -> RequestRefusedException.notFound("deployment " + name + " has no "
                         + (number == null ? "earlier rollout" : "rollout " + number)
                         + ": millrace history lists its rollouts"));

@@ -94,6 +94,21 @@ final class WorkerCluster implements ConnectCluster {
     }
 
     @Override
+    public Map<String, String> discardingState(Map<String, String> config) {
+        List<String> left = forecast(config).topics().stream()
+                .filter(topic -> topic.fate() == StateForecast.Fate.LEFT_BEHIND)
+                .map(StateForecast.Topic::topic)
+                .toList();
+        return left.isEmpty()
+                ? config
+                : worker.worker()
+                        .plugins()
+                        .connector(config)
+                        .newInstance(AbstractJobConnector.class)
+                        .discarding(config, left);
+    }
+
+    @Override
     public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> declared, Consumer<Problem> problems) {
         if (declared.isEmpty()) {
             return List.of();

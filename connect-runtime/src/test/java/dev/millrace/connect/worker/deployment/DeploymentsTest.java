@@ -11,6 +11,7 @@ import dev.millrace.connect.deploy.ApplyRequest.Wanted;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
+import dev.millrace.connect.deploy.history.Rollback;
 import dev.millrace.connect.doubles.MemorySinkConnector;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -239,7 +240,7 @@ class DeploymentsTest {
                             .get(0)
                             .outcome())
                     .isEqualTo(Change.Outcome.UNDONE);
-            deployments.rollbackDeployment("plain", null, false);
+            deployments.rollbackDeployment("plain", null, new Rollback.Options(false, false));
 
             assertThat(versions(worker, "plain")).containsExactly("1", "1", "1");
         }

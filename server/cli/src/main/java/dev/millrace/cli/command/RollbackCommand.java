@@ -4,6 +4,7 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.Deployer;
 import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.rest.DeployResource;
 import java.util.List;
 import org.apache.commons.cli.Options;
 
@@ -29,6 +30,8 @@ final class RollbackCommand extends RestCommand {
         return WaitOptions.addTo(new Options()
                 .addOption(Command.valued(
                         "to", "REVISION", "A rollout or revision from millrace history, instead of the previous one."))
+                .addOption(Command.flag(
+                        "discard-state", "Let a job leave state behind that its earlier version does not use."))
                 .addOption(DeployCommands.deploymentOption())
                 .addOption(DeployCommands.dryRunOption()));
     }
@@ -39,7 +42,9 @@ final class RollbackCommand extends RestCommand {
         StatusWatch watch = WaitOptions.watch(invocation, client);
         Integer number = invocation.number("to", 1).orElse(null);
         ApplyReport report = new Deployer(client, invocation::progress)
-                .rollback(DeployCommands.historySubject(invocation, client, name()), number, dryRun);
+                .rollback(
+                        DeployCommands.historySubject(invocation, client, name()),
+                        new DeployResource.Rollback(number, dryRun, invocation.has("discard-state")));
         return RolloutResult.of(report, dryRun, List.of(), watch);
     }
 }

@@ -8,6 +8,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
+import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.server.UserError;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Runs rollouts: on the worker if it is Millrace, and in this process if it is Kafka Connect. */
 public final class Deployer {
@@ -82,8 +82,17 @@ public final class Deployer {
                         () -> Rollout.delete(new KafkaCluster(client), selection.connectors(), List.of(), dryRun));
     }
 
-    public ApplyReport rollback(HistorySubject subject, @Nullable Integer revision, boolean dryRun) {
-        return post(subject.path("rollback"), new DeployResource.Rollback(revision, dryRun));
+    public ApplyReport rollback(HistorySubject subject, DeployResource.Rollback request) {
+        ApplyReport report = post(subject.path("rollback"), request);
+        boolean leavesState = report.changes().stream()
+                .flatMap(change -> change.internalTopics().stream())
+                .anyMatch(topic -> topic.fate() == StateForecast.Fate.LEFT_BEHIND);
+        if (!report.failed() || !leavesState || request.discardState()) {
+            return report;
+        }
+        List<Problem> problems = new ArrayList<>(report.problems());
+        problems.add(Problem.error("", "", "to roll back and leave that state behind, pass --discard-state"));
+        return new ApplyReport(report.changes(), report.topics(), problems);
     }
 
     private ApplyReport post(String path, Object body) {

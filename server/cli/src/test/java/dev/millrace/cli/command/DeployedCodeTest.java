@@ -172,6 +172,12 @@ class DeployedCodeTest {
         assertThat(run(0, "apply @"))
                 .contains("state new: shop-counts-sums-changelog", "state left behind: shop-counts-totals-changelog");
         assertNextCount("3:1");
+
+        assertThat(run(1, "rollback shop --to 1")).contains("pass --discard-state");
+        assertNextCount("3:2");
+        assertThat(run(0, "rollback shop --to 1 --discard-state"))
+                .contains("state kept: shop-counts-totals-changelog", "state left behind: shop-counts-sums-changelog");
+        assertNextCount("1:5");
     }
 
     @Test
