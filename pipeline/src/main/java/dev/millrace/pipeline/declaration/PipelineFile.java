@@ -78,11 +78,6 @@ public final class PipelineFile {
         return file;
     }
 
-    /** Returns a copy of the file's tree. Values are text or null, and variables are not filled in. */
-    public ObjectNode tree() {
-        return tree.deepCopy();
-    }
-
     private Entry root(JsonNode node) {
         return new Entry(places.place(), node);
     }
