@@ -55,9 +55,15 @@ public final class CsvSourceConnector extends SourceConnector {
         return movesFiles ? FileMovingTask.class : CsvSourceTask.class;
     }
 
+    /** Returns the settings. Their validation includes {@code field.NAME.*}, whose names depend on the config. */
     @Override
     public ConfigDef config() {
-        return Settings.definition(Map.of());
+        return new ConfigDef(Settings.definition(Map.of())) {
+            @Override
+            public List<ConfigValue> validate(Map<String, String> settings) {
+                return Settings.definition(settings).validate(settings);
+            }
+        };
     }
 
     /** Checks the settings and the files: whether there are any, and whether they have the required columns. */

@@ -40,6 +40,16 @@ class CsvSourceConnectorTest {
     }
 
     @Test
+    void its_definition_validates_the_settings_of_fields_without_the_files() {
+        Map<String, String> settings = Map.of("topic", "t", "input.path", "missing.csv", "field.id.optional", "maybe");
+
+        assertThat(connector.config().validate(settings))
+                .filteredOn(value -> !value.errorMessages().isEmpty())
+                .extracting(ConfigValue::name)
+                .containsExactly("field.id.optional");
+    }
+
+    @Test
     void is_found_as_a_plugin() {
         assertThat(ServiceLoader.load(SourceConnector.class).stream().map(ServiceLoader.Provider::type))
                 .contains(CsvSourceConnector.class);
