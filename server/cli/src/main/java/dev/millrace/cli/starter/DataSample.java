@@ -1,11 +1,13 @@
 package dev.millrace.cli.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.connect.task.PlainValues;
 import dev.millrace.streams.record.mapping.LogicalTypes;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -104,6 +106,10 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         if (value == null || schema.name() == null) {
             return PlainValues.json(schema, value);
         }
+        if (value instanceof BigDecimal decimal && isPadded(schema)) {
+            BigDecimal stripped = decimal.stripTrailingZeros();
+            return DecimalNode.valueOf(stripped.setScale(Math.max(0, stripped.scale())));
+        }
         Object carrier = value;
         if (schema.name().equals(LogicalTypes.VARIABLE_SCALE_DECIMAL) && value instanceof Struct struct) {
             Map<String, Object> parts = new HashMap<>();
@@ -114,6 +120,11 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
                 schema,
                 LogicalTypes.decoder(schema.name(), schema.version() != null, null)
                         .apply(carrier));
+    }
+
+    /** Returns whether a decimal's scale is the source's choice, for a column that declares no digits. */
+    private static boolean isPadded(Schema schema) {
+        return schema.parameters() == null || !schema.parameters().containsKey("connect.decimal.precision");
     }
 
     /** Returns the text form: a table of the columns, and one of the rows. */

@@ -2,8 +2,10 @@ package dev.millrace.cli.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -57,6 +59,22 @@ class DataSampleTest {
                     1.20   1970-01-01T00:00:00.000001   a\\nb
 
                 Choose another table with --tables: items""");
+    }
+
+    @Test
+    void shows_the_trailing_zeros_of_a_declared_scale_only() {
+        Schema schema = SchemaBuilder.struct()
+                .field("declared", Decimal.builder(2).parameter("connect.decimal.precision", "9"))
+                .field("undeclared", Decimal.schema(18))
+                .build();
+        Struct row = new Struct(schema)
+                .put("declared", new BigDecimal("120.00"))
+                .put("undeclared", new BigDecimal("120").setScale(18));
+
+        DataSample sample =
+                DataSample.of(List.of(new SourceRecord(Map.of(), Map.of(), "source", schema, row)), List.of());
+
+        assertThat(sample.rows().get(0)).hasToString("{\"declared\":120.00,\"undeclared\":120}");
     }
 
     @Test
