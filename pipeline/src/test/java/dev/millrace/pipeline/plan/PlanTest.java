@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
@@ -71,5 +72,20 @@ class PlanTest {
                         tuple("shop-copy", List.of("copies")),
                         tuple("shop-report", List.of()),
                         tuple("plain", List.of()));
+    }
+
+    @Test
+    void a_job_that_names_a_database_is_offered_its_topics(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
+                sources:
+                  orders: {url: "jdbc:postgresql://db/shop", tables: [items]}
+                jobs:
+                  copy: {class: %s}
+                """.formatted(Copy.class.getName()));
+
+        assertThatThrownBy(() -> Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file)))
+                .hasMessageContaining("reads the topic 'orders', which no part writes")
+                .hasMessageContaining("choose among orders.items")
+                .hasMessageNotContaining("did you mean 'orders'");
     }
 }

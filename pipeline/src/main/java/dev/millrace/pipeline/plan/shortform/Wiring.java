@@ -128,7 +128,7 @@ final class Wiring {
             return matching(name, place);
         }
         if (!Topic.isValid(name) || !(isTopic || hasUnknownWriter())) {
-            throw place.error("no source or topic '" + name + "'" + remedy(name));
+            throw place.error("no source or topic '" + name + "'" + remedy(name, sourceNames()));
         }
         return List.of(Subscription.named(name, written));
     }
@@ -149,7 +149,7 @@ final class Wiring {
                                 topics.prefix()))
                 .toList();
         if (matching.isEmpty() && !hasUnknownWriter()) {
-            throw place.error("no topic matches '" + glob + "'" + remedy(glob));
+            throw place.error("no topic matches '" + glob + "'" + remedy(glob, sourceNames()));
         }
         return matching.isEmpty() ? List.of(new Topics(start, pattern.pattern(), "")) : matching;
     }
@@ -162,7 +162,8 @@ final class Wiring {
                 if (!declared.contains(input.start()) && written.stream().noneMatch(input::overlaps)) {
                     throw pipeline.places()
                             .place("jobs", name)
-                            .error("reads the topic '" + input + "', which no part writes" + remedy(input.start()));
+                            .error("reads the topic '" + input + "', which no part writes"
+                                    + remedy(input.start(), List.of()));
                 }
             }
         }
@@ -185,14 +186,19 @@ final class Wiring {
         return writers.stream().anyMatch(writer -> writer.topics() == null);
     }
 
-    private String remedy(String name) {
+    private List<String> sourceNames() {
+        return pipeline.shortForm().sources().stream()
+                .map(source -> source.endpoint().name())
+                .toList();
+    }
+
+    /** @param alternatives the names that the reader takes besides those of topics */
+    private String remedy(String name, List<String> alternatives) {
         Set<String> topics = new LinkedHashSet<>();
         written.forEach(topic -> topics.add(topic.toString()));
         topics.addAll(declared);
         Set<String> names = new LinkedHashSet<>(topics);
-        pipeline.shortForm()
-                .sources()
-                .forEach(source -> names.add(source.endpoint().name()));
+        names.addAll(alternatives);
         String listed = topics.stream().limit(LISTED_MAX).collect(Collectors.joining(", "));
         return Variables.nearest(name, names) + ": "
                 + (topics.isEmpty()
