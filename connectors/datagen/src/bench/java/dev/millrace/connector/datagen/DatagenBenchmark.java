@@ -23,7 +23,7 @@ class DatagenBenchmark {
     void generates_records() throws IOException {
         String page = Files.readString(Path.of("../../docs/connectors/datagen-source.md"));
         measure("one sequence", "fields: {id: {sequence: {}}}", 5_000_000);
-        measure("the page's orders", page.split("```yaml")[1].split("```")[0], 500_000);
+        measure("the page's orders", page.split("```yaml")[2].split("```")[0], 500_000);
         measure("1,000 letters", "fields: {text: {letters: {length: 1000}}}", 100_000);
     }
 

@@ -35,7 +35,7 @@ class DatagenSourceConnectorTest {
 
     @Test
     void the_example_on_the_page_gives_records() throws IOException {
-        String yaml = Files.readString(PAGE).split("```yaml")[1].split("```")[0];
+        String yaml = Files.readString(PAGE).split("```yaml")[2].split("```")[0];
 
         assertThat(new Description(yaml, 0, "").row(0, 0).key()).isEqualTo(1L);
     }
