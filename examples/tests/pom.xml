@@ -12,9 +12,10 @@
 
   <artifactId>millrace-example-tests</artifactId>
   <name>Millrace :: examples :: tests</name>
-  <description>Tests only: the commands in the examples' READMEs, run from the package.</description>
+  <description>Tests only: the commands of the tutorial and the examples, run from the package; the manual's links.</description>
 
   <properties>
+    <commonmark.version>0.27.0</commonmark.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
@@ -33,6 +34,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jdbi</groupId>

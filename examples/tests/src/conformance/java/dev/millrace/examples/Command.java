@@ -29,8 +29,8 @@ record Command(Process process, Path log) implements AutoCloseable {
                 .untilAsserted(assertion);
     }
 
-    /** The file may end in the middle of a character. */
-    private String printed() throws IOException {
+    /** Returns the output so far. The file may end in the middle of a character. */
+    String printed() throws IOException {
         return new String(Files.readAllBytes(log), UTF_8);
     }
 

@@ -21,11 +21,18 @@ final class Terminal implements AutoCloseable {
     private final Path home;
     private final Map<Path, FileTime> unpacked;
     private final List<Command> commands = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
 
     /** @param folder the working folder, which gets the package, and links to {@code bin} and {@code examples} */
     Terminal(Path folder) throws IOException {
         this.folder = folder;
         this.home = Files.createDirectory(folder.resolve("package"));
+        export("PACKAGE", System.getProperty("millrace.package"));
+        export("MILLRACE_PLUGINS", folder.resolve("plugins").toString());
+        export("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        // No folder can be made there, so the launcher spends no time on class archives.
+        export("MILLRACE_CACHE", "/dev/null/cache");
+        export("MILLRACE_JVM_OPTS", "-XX:TieredStopAtLevel=1");
         run("tar -xzf \"$PACKAGE\" -C package --strip-components 1");
         this.unpacked = packageFiles();
         for (String name : List.of("bin", "examples")) {
@@ -37,6 +44,11 @@ final class Terminal implements AutoCloseable {
         return folder.resolve(path);
     }
 
+    /** Sets an environment variable of the later commands. */
+    void export(String name, String value) {
+        environment.put(name, value);
+    }
+
     /** Runs a command to its end, requires status 0, and returns its output. */
     String run(String line) throws IOException {
         return start(line).output();
@@ -45,21 +57,11 @@ final class Terminal implements AutoCloseable {
     Command start(String line) throws IOException {
         Path log = folder.resolve("command-" + commands.size() + ".log");
         var shell = new ProcessBuilder(
-                        "bash", "-c", "exec " + line + (line.startsWith("bin/millrace run ") ? FREE_PORTS : ""))
+                        "bash", "-c", "exec " + line + (line.matches("bin/millrace (run .*|server)") ? FREE_PORTS : ""))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        shell.environment()
-                .putAll(Map.of(
-                        "PACKAGE",
-                        System.getProperty("millrace.package"),
-                        "MILLRACE_PLUGINS",
-                        folder.resolve("plugins").toString(),
-                        // No folder can be made there, so the launcher spends no time on class archives.
-                        "MILLRACE_CACHE",
-                        "/dev/null/cache",
-                        "MILLRACE_JVM_OPTS",
-                        "-XX:TieredStopAtLevel=1"));
+        shell.environment().putAll(environment);
         var command = new Command(shell.start(), log);
         commands.add(command);
         return command;
