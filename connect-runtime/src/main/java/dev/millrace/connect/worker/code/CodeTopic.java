@@ -76,7 +76,8 @@ final class CodeTopic implements CodeLog {
         }
         try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
             consumer.assign(List.of(pieces)); // The consumer warns of the end of another partition.
-            return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
+            consumer.assign(List.of(pieces)); // It logs a warning for the end of any other partition.
+return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
         }
     }
 
