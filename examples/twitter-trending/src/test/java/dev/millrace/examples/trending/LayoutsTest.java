@@ -149,7 +149,7 @@ class LayoutsTest {
 
         @Override
         public PluginMetrics pluginMetrics() {
-            throw new UnsupportedOperationException();
+            return null;
         }
     }
 }
