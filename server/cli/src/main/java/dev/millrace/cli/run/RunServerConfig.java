@@ -32,7 +32,7 @@ final class RunServerConfig {
     /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
     private static final int FINITE_FETCH_WAIT_MS = 100;
 
-    /** The run pays for both ends of each request to its own broker.  */
+    /** The run pays for both ends of each request to its own broker. */
     private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
 
     /** Also the limit for all partitions together: a larger fetch outlives the young generation. */
@@ -100,7 +100,7 @@ final class RunServerConfig {
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
         }
-        String providers = providersOf(part.whole().connectors().values());
+        String providers = providersOf(part.configs().values());
         if (!providers.isEmpty()) {
             settings.putIfAbsent("connect.config.providers", providers);
         }
@@ -144,7 +144,7 @@ final class RunServerConfig {
                 <= LARGE_BATCH_PARTITIONS_MAX;
     }
 
-    /** Returns the config providers that connectors refer to and that need no class, with commas. */
+    /** Returns the config providers that connectors or jobs refer to and that need no class, with commas. */
     static String providersOf(Collection<Map<String, String>> connectors) {
         return Stream.of("env", "file", "dir")
                 .filter(provider -> connectors.stream()

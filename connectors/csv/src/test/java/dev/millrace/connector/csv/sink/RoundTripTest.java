@@ -254,7 +254,7 @@ class RoundTripTest {
 
         @Override
         public PluginMetrics pluginMetrics() {
-            throw new UnsupportedOperationException();
+            return null;
         }
     }
 }
