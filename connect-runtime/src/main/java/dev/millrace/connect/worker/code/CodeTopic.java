@@ -75,9 +75,8 @@ final class CodeTopic implements CodeLog {
             throw new ConnectException("Topic " + name + " has one partition: raise the number to " + PARTITIONS);
         }
         try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
-            consumer.assign(List.of(pieces)); // The consumer warns of the end of another partition.
             consumer.assign(List.of(pieces)); // It logs a warning for the end of any other partition.
-return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
+            return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
         }
     }
 
