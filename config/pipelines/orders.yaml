@@ -31,10 +31,17 @@ connectors:
         coupon: {letters: {length: 8}, nulls: 0.9}
         ordered_at: {time: {start: 2026-01-01T00:00:00Z, step: 250ms}}
 
-sinks:
-  table:
-    type: jdbc
-    config: {connection.url: "${database}", pk.mode: record_value, pk.fields: id, quote.sql.identifiers: never}
+  orders-table:
+    connector.class: dev.millrace.connector.jdbc.JdbcSinkConnector
+    topics: orders
+    connection.url: ${database}
+    insert.mode: upsert
+    pk.mode: record_value
+    pk.fields: id
+    auto.create: true
+    quote.sql.identifiers: never
+    consumer.override.isolation.level: read_committed
+    key.converter: org.apache.kafka.connect.storage.StringConverter
 
 show:
   - title: The best customers

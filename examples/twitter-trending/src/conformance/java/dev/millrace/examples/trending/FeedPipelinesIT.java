@@ -76,7 +76,7 @@ class FeedPipelinesIT {
                 .run();
 
         assertThat(report.through()).isTrue();
-        assertThat(report.sinks()).containsEntry("table", 4L);
+        assertThat(report.sinks()).containsEntry("orders-table", 4L);
         assertThat(report.lines()).anyMatch(line -> line.contains("customer-"));
     }
 
