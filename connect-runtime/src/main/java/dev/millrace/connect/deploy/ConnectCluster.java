@@ -54,7 +54,7 @@ public interface ConnectCluster {
     /**
      * Writes the changes of a rollout, and adds them to the history. Reports a failure in its result.
      *
-     * @param recheck compares again; a cluster with transactions calls it inside the one that writes
+     * @param recheck compares again; a cluster with transactions calls it inside the writing transaction
      */
     WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck);
 }

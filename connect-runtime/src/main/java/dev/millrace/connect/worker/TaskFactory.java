@@ -333,21 +333,23 @@ final class TaskFactory implements TaskThread.Parts {
 
     /** Reads the metric by which a source task can tell whether it has more to read. */
     private Supplier<Optional<Boolean>> caughtUp(PluginMetrics ofTask) {
-        MetricName name = ofTask.metricName("caught-up", "", new LinkedHashMap<>());
-        return () -> {
-            Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof Number value
-                    ? Optional.of(value.intValue() != 0)
-                    : Optional.empty();
-        };
+        Supplier<Optional<Number>> flag = number(ofTask, "caught-up");
+        return () -> flag.get().map(value -> value.intValue() != 0);
     }
 
     /** Reads the metric by which a source task can estimate its unread records. */
     private LongSupplier remaining(PluginMetrics ofTask) {
-        MetricName name = ofTask.metricName("records-remaining", "", new LinkedHashMap<>());
+        Supplier<Optional<Number>> estimate = number(ofTask, "records-remaining");
+        return () -> estimate.get().map(Number::longValue).orElse(-1L);
+    }
+
+    private Supplier<Optional<Number>> number(PluginMetrics ofTask, String metricName) {
+        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
         return () -> {
             Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof Number value ? value.longValue() : -1;
+            return metric != null && metric.metricValue() instanceof Number value
+                    ? Optional.of(value)
+                    : Optional.empty();
         };
     }
 

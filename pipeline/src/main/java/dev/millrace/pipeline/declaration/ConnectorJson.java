@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -92,7 +93,7 @@ final class ConnectorJson {
                 throw error(
                         member.line(),
                         "'" + key + "' has no plain value"
-                                + (key.equals("config") ? "" : Variables.nearest(key, List.of("config")))
+                                + (key.equals("config") ? "" : Hints.didYouMean(key, List.of("config")))
                                 + ": write a setting as text, and a list as \"a,b\"");
             }
             config.put(key, member.text());
@@ -110,7 +111,7 @@ final class ConnectorJson {
             if (!ENVELOPE.contains(key)) {
                 throw error(
                         member.line(),
-                        "unknown key '" + key + "'" + Variables.nearest(key, ENVELOPE)
+                        "unknown key '" + key + "'" + Hints.didYouMean(key, ENVELOPE)
                                 + ": settings belong into \"config\"");
             }
         });

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.declaration;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ record Layouts(Path own, List<Path> shared) {
                 return read(candidate, values);
             }
         }
-        throw where.error("no layout '" + layout + "'" + Variables.nearest(layout, names()) + "; known ones: "
+        throw where.error("no layout '" + layout + "'" + Hints.didYouMean(layout, names()) + "; known ones: "
                 + String.join(", ", names()));
     }
 

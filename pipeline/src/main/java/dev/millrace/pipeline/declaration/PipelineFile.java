@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +137,7 @@ public final class PipelineFile {
         for (String name : new TreeSet<>(settings.keySet())) {
             if (!defaults.containsKey(name)) {
                 throw new PipelineException(places.at("variables") + ": --set " + name + ": no such variable"
-                        + Variables.nearest(name, defaults.keySet()) + "; this pipeline has "
+                        + Hints.didYouMean(name, defaults.keySet()) + "; this pipeline has "
                         + (defaults.isEmpty() ? "none" : String.join(", ", defaults.keySet())));
             }
         }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +58,7 @@ enum PipelineKeys {
         if (isEndpoint && (this == SOURCE ? SINK : SOURCE).names().contains(key) && !key.startsWith("table")) {
             return ": move it to a " + (this == SOURCE ? SINK : SOURCE).noun();
         }
-        String nearest = Variables.nearest(key, names());
+        String nearest = Hints.didYouMean(key, names());
         if (nearest.isEmpty()
                 && this == FILE
                 && Stream.of(SOURCE, SINK, JOB).anyMatch(keys -> keys.names().contains(key))) {

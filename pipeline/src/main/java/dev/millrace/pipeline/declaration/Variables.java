@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.plugin.NearestName;
-import java.util.Collection;
+import dev.millrace.pipeline.Hints;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,15 +41,8 @@ public final class Variables {
         if (matcher.group(3) != null) {
             return matcher.group(3);
         }
-        throw where.error("no variable '" + name + "'" + nearest(name, values.keySet())
+        throw where.error("no variable '" + name + "'" + Hints.didYouMean(name, values.keySet())
                 + "; declare it under variables:, pass --set " + name + "=…, or write $${" + name
                 + "} for the text itself");
-    }
-
-    /** Returns a hint at the most similar known name, or an empty text. */
-    public static String nearest(String name, Collection<String> known) {
-        return NearestName.of(name, known)
-                .map(near -> " (did you mean '" + near + "'?)")
-                .orElse("");
     }
 }

@@ -22,14 +22,18 @@ public record Part(
 
     public static Part of(DeclaredConnector declared) {
         Map<String, String> config = declared.config();
-        boolean sink =
-                config.containsKey(ConnectorDefinition.TOPICS) || config.containsKey(ConnectorDefinition.TOPICS_REGEX);
+
         return new Part(
                 declared.name(),
                 declared.label(),
                 config,
-                sink ? Subscriber.ofSink(declared.label(), config) : null,
+                isSink(config) ? Subscriber.ofSink(declared.label(), config) : null,
                 null);
+    }
+
+    /** Returns whether a connector's config has topics to read. */
+    public static boolean isSink(Map<String, String> config) {
+        return config.containsKey(ConnectorDefinition.TOPICS) || config.containsKey(ConnectorDefinition.TOPICS_REGEX);
     }
 
     public static Part ofJob(String connector, String name, String group, @Nullable JobTopics topics) {

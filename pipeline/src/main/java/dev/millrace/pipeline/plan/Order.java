@@ -152,8 +152,9 @@ final class Order {
 
     /** Notes and returns those of the others that the part can await. */
     private List<String> await(String name, Set<String> others) {
+        var waits = new Waits(part -> awaited.getOrDefault(part, Set.of()));
         List<String> possible = others.stream()
-                .filter(other -> catchesUp(other) && !awaits(other, name, new HashSet<>()))
+                .filter(other -> catchesUp(other) && !waits.leadsTo(other, name))
                 .toList();
         requireNonNull(awaited.get(name)).addAll(possible);
         return possible;
@@ -166,13 +167,6 @@ final class Order {
                         && CATCHES_UP
                                 .matcher(source.config().getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""))
                                 .matches());
-    }
-
-    private boolean awaits(String part, String other, Set<String> visited) {
-        return part.equals(other)
-                || (visited.add(part)
-                        && awaited.getOrDefault(part, Set.of()).stream()
-                                .anyMatch(next -> awaits(next, other, visited)));
     }
 
     private void set(String connector, String setting, String value) {

@@ -6,10 +6,8 @@ import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Refuses an order in the user's own configs that workers would ignore, or wait for without end. */
 final class StartAfterCheck {
@@ -19,6 +17,8 @@ final class StartAfterCheck {
     static void require(Graph graph, List<DeclaredConnector> declared) {
         List<String> sources =
                 graph.of(Account.Kind.SOURCE).stream().map(Part::connector).toList();
+        var waits = new Waits(
+                part -> StartAfter.of(graph.part(part).map(Part::config).orElse(Map.of())));
         for (DeclaredConnector connector : declared) {
             String place = connector.where(StartAfter.SETTING) + ": " + StartAfter.SETTING + ": ";
             for (String other : StartAfter.of(connector.config())) {
@@ -26,17 +26,10 @@ final class StartAfterCheck {
                     throw new PipelineException(place + "the pipeline has no source '" + other
                             + "' on its workers: name one of " + sources);
                 }
-                if (awaits(graph, other, connector.name(), new HashSet<>())) {
+                if (waits.leadsTo(other, connector.name())) {
                     throw new PipelineException(place + connector.name() + " would wait for itself: remove " + other);
                 }
             }
         }
-    }
-
-    private static boolean awaits(Graph graph, String part, String other, Set<String> visited) {
-        return part.equals(other)
-                || (visited.add(part)
-                        && StartAfter.of(graph.part(part).map(Part::config).orElse(Map.of())).stream()
-                                .anyMatch(next -> awaits(graph, next, other, visited)));
     }
 }

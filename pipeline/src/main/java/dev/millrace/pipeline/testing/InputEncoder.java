@@ -59,7 +59,7 @@ record InputEncoder(List<JobCase.Input> input, @Nullable Function<String, Conver
         return (data.isMap() || data.isList() ? data.json().toString() : data.text()).getBytes(UTF_8);
     }
 
-    /** Returns the last schema that the topic's records have named, else one that fits them all. */
+    /** Returns the last schema that the topic's records have named, or else infers a schema from them all. */
     private Schema schema(JobCase.Input record, String part) {
         TestNode named = null;
         for (JobCase.Input earlier : input.subList(0, input.indexOf(record) + 1)) {

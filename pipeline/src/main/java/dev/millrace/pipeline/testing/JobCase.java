@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.testing;
 
-import dev.millrace.pipeline.declaration.Variables;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.PlannedJob;
@@ -43,7 +43,7 @@ record JobCase(
         PlannedJob planned = plan.jobs().get(job.text());
         if (planned == null) {
             throw job.error("no job '" + job.text() + "'"
-                    + Variables.nearest(job.text(), plan.declaration().jobs()) + ": name one under jobs:");
+                    + Hints.didYouMean(job.text(), plan.declaration().jobs()) + ": name one under jobs:");
         }
         List<ExpectedTopic> expected = new ArrayList<>();
         keys.forEach((key, topics) -> {
@@ -90,10 +90,8 @@ record JobCase(
     private static String inputTopic(String topic, TestNode place, JobTopics topics) {
         Set<String> known = new TreeSet<>(topics.inputs());
         known.addAll(topics.global());
-        if (!known.contains(topic)
-                && topics.inputPatterns().stream()
-                        .noneMatch(pattern -> pattern.matcher(topic).matches())) {
-            throw place.error("the job reads no topic '" + topic + "'" + Variables.nearest(topic, known)
+        if (!known.contains(topic) && !topics.reads(topic)) {
+            throw place.error("the job reads no topic '" + topic + "'" + Hints.didYouMean(topic, known)
                     + ": choose among " + String.join(", ", known));
         }
         return topic;

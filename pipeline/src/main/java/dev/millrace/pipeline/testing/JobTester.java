@@ -7,10 +7,10 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.declaration.Variables;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobDriver;
 import dev.millrace.pipeline.plan.Plan;
@@ -113,7 +113,7 @@ final class JobTester {
             if (records.isEmpty() && !outputs.contains(expected.topic())) {
                 throw expected.place()
                         .error("the job writes no topic '" + expected.topic() + "'"
-                                + Variables.nearest(expected.topic(), outputs) + ": choose among "
+                                + Hints.didYouMean(expected.topic(), outputs) + ": choose among "
                                 + String.join(", ", new TreeSet<>(outputs)));
             }
             differences.addAll(expected.differences(records));

@@ -3,8 +3,8 @@ package dev.millrace.pipeline.testing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
-import dev.millrace.pipeline.declaration.Variables;
 import dev.millrace.pipeline.declaration.YamlFile;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ record TestNode(Path file, Node node) {
         Map<String, TestNode> map = map();
         map.forEach((key, value) -> {
             if (!known.contains(key)) {
-                throw value.error("unknown key '" + key + "'" + Variables.nearest(key, known) + "; there are "
+                throw value.error("unknown key '" + key + "'" + Hints.didYouMean(key, known) + "; there are "
                         + String.join(", ", known));
             }
         });

@@ -2,8 +2,8 @@ package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.pipeline.declaration.Variables;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +29,7 @@ final class TransformCases {
                         declared.label().equals(name.text()) || declared.name().equals(name.text()))
                 .findFirst()
                 .orElseThrow(() -> name.error("no connector '" + name.text() + "'"
-                        + Variables.nearest(
+                        + Hints.didYouMean(
                                 name.text(),
                                 connectors.stream()
                                         .map(DeclaredConnector::label)

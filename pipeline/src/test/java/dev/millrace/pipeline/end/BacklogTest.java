@@ -137,7 +137,7 @@ class BacklogTest {
                                 new Part("job", "job", Map.of(), job, null),
                                 new Part("sink", "sink", Map.of(), sink, null)),
                         null),
-                new WorkerProgress(List.of(), List.of(), List.of(task)));
+                new WorkerProgress(List.of(), List.of(), List.of(task), List.of()));
         var flushed = new ArrayList<String>();
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
             var end = new EndOfInput(

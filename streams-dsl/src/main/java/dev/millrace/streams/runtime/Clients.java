@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.MemberToRemove;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -61,6 +64,8 @@ public final class Clients {
             ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
 
     final GroupView group;
+    private static final int LEAVE_TIMEOUT_MS = 10_000;
+
     private final Settings settings;
     private final TopicLayout topics;
     private final ClientSupplier supplier;
@@ -126,7 +131,15 @@ public final class Clients {
         return supplier.mainConsumer(config);
     }
 
-    String groupInstanceId(int thread) {
+    /** Has the brokers remove a thread's consumer from the group, without that consumer's help. */
+    Future<?> removeFromGroup(Admin admin, int thread) {
+        var member = new RemoveMembersFromConsumerGroupOptions(List.of(new MemberToRemove(groupInstanceId(thread))));
+        member.timeoutMs(LEAVE_TIMEOUT_MS);
+        return admin.removeMembersFromConsumerGroup(settings.applicationId(), member)
+                .all();
+    }
+
+    private String groupInstanceId(int thread) {
         Object given = consumer(KnownKeys.MAIN_CONSUMER_PREFIX).get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         return (given == null ? processId : given) + "-" + thread;
     }

@@ -65,16 +65,6 @@ public final class Engine {
             String processId,
             Counters counters,
             Clock clock,
-            BooleanSupplier paused) {
-        this(settings, frontEnd, processId, counters, clock, paused, Hosting.NONE);
-    }
-
-    public Engine(
-            Settings settings,
-            FrontEnd frontEnd,
-            String processId,
-            Counters counters,
-            Clock clock,
             BooleanSupplier paused,
             Hosting hosting) {
         this.paused = paused;
@@ -102,7 +92,14 @@ public final class Engine {
 
     /** Kept for programs built with the first version of the library. */
     public Engine(Settings settings, InternalTopics topics, String processId, Counters counters) {
-        this(settings, new DslFrontEnd(settings, topics), processId, counters, new SystemClock(), () -> false);
+        this(
+                settings,
+                new DslFrontEnd(settings, topics),
+                processId,
+                counters,
+                new SystemClock(),
+                () -> false,
+                Hosting.NONE);
     }
 
     /**

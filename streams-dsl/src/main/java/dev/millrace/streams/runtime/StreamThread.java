@@ -13,14 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.MemberToRemove;
-import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -59,10 +56,6 @@ public final class StreamThread implements Runnable {
     /** The longest wait for the admin client's last request. */
     private static final Duration ADMIN_CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final long LAG_INTERVAL_MS = 500;
-
-    private static final int LEAVE_TIMEOUT_MS = 10_000;
-
     /** Receives a thread's events, on that thread. */
     public interface Listener {
         void onStatus(StreamThread thread);
@@ -90,6 +83,7 @@ public final class StreamThread implements Runnable {
     private final Committer committer;
     private final TaskScheduler scheduler;
     private final LocalRouting routing;
+    private final LagGauge lag;
     private final long pollIntervalMsMax;
     private final TransactionTimeout transactionTimeout;
     private final Backoff backoff = new Backoff();
@@ -101,8 +95,6 @@ public final class StreamThread implements Runnable {
     private boolean hadProducer;
     private boolean joined;
     private long polledAtMs;
-    private long lagAtMs;
-    private volatile long lag = -1;
     private volatile boolean abandoned;
     private volatile boolean leavesForGood;
     private volatile boolean waitsForRecords;
@@ -129,6 +121,7 @@ public final class StreamThread implements Runnable {
                 () -> new TopicSetup(engine, admin, () -> false).recheck(),
                 () -> consumer.enforceRebalance("created a repartition topic"));
         this.tasks = new TaskSlots(engine, number, consumer, offsetReset, changelogs, tables);
+        this.lag = new LagGauge(engine, tasks);
         this.clock = engine.clock;
         this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
@@ -184,7 +177,7 @@ public final class StreamThread implements Runnable {
 
     /** Returns the unprocessed records in the thread's partitions; -1 if that is not known, as in a pause. Any thread. */
     public long lag() {
-        return lag;
+        return lag.value();
     }
 
     /**
@@ -198,15 +191,8 @@ public final class StreamThread implements Runnable {
         if (open != null) {
             closeQuietly("producer", open::cutOff);
         }
-        closeQuietly("consumer", () -> removeFromGroup().get());
-    }
-
-    private Future<?> removeFromGroup() {
-        var member = new RemoveMembersFromConsumerGroupOptions(
-                List.of(new MemberToRemove(engine.clients.groupInstanceId(number))));
-        member.timeoutMs(LEAVE_TIMEOUT_MS);
-        return admin.removeMembersFromConsumerGroup(engine.settings.applicationId(), member)
-                .all();
+        closeQuietly(
+                "consumer", () -> engine.clients.removeFromGroup(admin, number).get());
     }
 
     /** Commits, leaves the group and ends the thread. Returns at once. Any thread. */
@@ -224,7 +210,7 @@ public final class StreamThread implements Runnable {
         Throwable failure = null;
         try {
             polledAtMs = clock.nowMs();
-            lagAtMs = polledAtMs;
+            lag.start(polledAtMs);
             subscribe();
             while (closing.getCount() > 0) {
                 runOnce();
@@ -280,7 +266,7 @@ public final class StreamThread implements Runnable {
                         engine.paused.getAsBoolean() || engine.group().shutdownRequested() || !topics.hasPassed());
             }
             publish();
-            measureLag();
+            lag.maybeMeasure(polledAtMs);
             if (status.allRunning()) {
                 tables.maybeRemoveUnused();
             }
@@ -405,9 +391,8 @@ public final class StreamThread implements Runnable {
         CloseOptions options = engine.clients.mainConsumerClosing(leavesForGood);
         closeQuietly("consumer", () -> consumer.close(options));
         if (!joined && options.groupMembershipOperation() == CloseOptions.GroupMembershipOperation.LEAVE_GROUP) {
-            // A consumer that closes while it joins has no member id to leave with, and the group would wait for its
-            // session's end.
-            closeQuietly("consumer", this::removeFromGroup);
+            // A consumer that is still joining has no member id to leave with, so the group would await its timeout.
+            closeQuietly("consumer", () -> engine.clients.removeFromGroup(admin, number));
         }
         closeQuietly("admin", () -> admin.close(ADMIN_CLOSE_TIMEOUT));
     }
@@ -425,14 +410,6 @@ public final class StreamThread implements Runnable {
             closeable.close();
         } catch (Exception e) {
             LOG.warn("A client did not close: thread={} client={} cause={}", number, client, e.toString());
-        }
-    }
-
-    /** A paused thread stops fetching when its buffers are full, and then learns nothing of new records. */
-    private void measureLag() {
-        if (polledAtMs - lagAtMs >= LAG_INTERVAL_MS) {
-            lagAtMs = polledAtMs;
-            lag = engine.paused.getAsBoolean() ? -1 : tasks.lag();
         }
     }
 

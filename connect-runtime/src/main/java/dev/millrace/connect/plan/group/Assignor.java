@@ -177,7 +177,7 @@ public final class Assignor {
         return true;
     }
 
-    /** Returns a task of these connectors that can move; if possible one that need not stop for it. */
+    /** Returns a task of these connectors that can move, and prefers a task that need not stop for the move. */
     private static Optional<Work> cheapest(
             Share from, Share to, Predicate<String> connectors, Map<Work, String> owners) {
         return from.work().stream()

@@ -10,11 +10,6 @@ import org.jspecify.annotations.Nullable;
 public record WorkerProgress(
         List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks, List<JobTask> jobs) {
 
-    /** Creates the snapshot of a worker without jobs. */
-    public WorkerProgress(List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks) {
-        this(connectors, sources, sinks, List.of());
-    }
-
     /**
      * The progress of a connector.
      *

@@ -48,7 +48,7 @@ public final class CodeCache {
         this.clock = clock;
     }
 
-    /** Returns the cache in the user's cache folder or, if that can't be written, one that ends with the process. */
+    /** Returns the cache in the user's cache folder or, if that can't be written, in a temporary folder. */
     public static CodeCache ofUser() {
         return UserCache.get();
     }

@@ -30,6 +30,10 @@ public final class Digests {
         return HexFormat.of().formatHex(digest.digest());
     }
 
+    public static String of(String text) {
+        return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Returns the digest of several texts, with their order and their boundaries. */
     public static String of(List<String> texts) {
         MessageDigest digest = sha256();

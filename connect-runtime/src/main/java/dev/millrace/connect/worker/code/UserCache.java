@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +68,10 @@ final class UserCache {
     }
 
     private static void delete(File folder) {
-        Stream.concat(Stream.ofNullable(folder.listFiles()).flatMap(Stream::of), Stream.of(folder))
-                .filter(file -> !file.delete())
-                .forEach(file -> LOG.debug("A temporary file stays: file={}", file));
+        try {
+            Utils.delete(folder);
+        } catch (IOException e) {
+            LOG.debug("A temporary folder stays: folder={} error={}", folder, e.toString());
+        }
     }
 }

@@ -86,9 +86,8 @@ final class WorkerCluster implements ConnectCluster {
                             () -> RecordClients.reader(worker.settings().consumerSettings()));
         } catch (PluginNotFoundException e) {
             return StateForecast.NONE; // The validation reports it.
-        } catch (
-                KafkaException
-                        e) { // The job may have other rights than the worker, and checks its state again at its start.
+        } catch (KafkaException e) {
+            // The job may have other rights than the worker, and checks its state again at its start.
             return StateForecast.unknown(String.valueOf(e.getMessage()));
         }
     }

@@ -7,6 +7,7 @@ import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.SinkType;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
@@ -44,7 +45,7 @@ public final class ShortForm {
     }
 
     /**
-     * Returns the pipeline without the short form. One that has none stays as it is.
+     * Returns the pipeline with its sources and sinks expanded. A pipeline without them stays as it is.
      *
      * @param jobTopics by the job's name; a job whose code is not at hand is absent
      * @throws PipelineException with the place of the first mistake
@@ -70,7 +71,7 @@ public final class ShortForm {
         List<Subscription> readers = new ArrayList<>();
         jobTopics.values().forEach(job -> readers.add(wiring.of(job)));
         pipeline.connectors().forEach((name, config) -> {
-            if (Subscription.isIn(config)) {
+            if (Part.isSink(config)) {
                 Subscription subscription = Subscription.in(config, wiring.written());
                 readers.add(subscription);
                 converters.add(pipeline.places().place("connectors", name), subscription.topics());
@@ -106,7 +107,7 @@ public final class ShortForm {
                     .at("table")
                     .error("names one target, but the sink reads " + input.topics() + ": name one topic in from:");
         }
-        if (!Subscription.isIn(sink.endpoint().config())) {
+        if (!Part.isSink(sink.endpoint().config())) {
             subscription.addTo(draft);
         }
         type.translate(sink, input, draft);
@@ -182,7 +183,7 @@ public final class ShortForm {
                 .filter(Topics::isOne)
                 .forEach(topic -> declare(topic.start()));
         pipeline.connectors().forEach((name, config) -> {
-            if (!Subscription.isIn(config)) {
+            if (!Part.isSink(config)) {
                 writers.add(
                         Writer.ofSource(pipeline.places().place("connectors", name), Types.ofSource(config), config));
             }
@@ -202,8 +203,8 @@ public final class ShortForm {
         return sources.stream().noneMatch(source -> source.type()
                         .follows(source.source(), source.draft().config()))
                 && pipeline.connectors().values().stream()
-                        .allMatch(config -> Subscription.isIn(config)
-                                || Types.ofSource(config).ends(config));
+                        .allMatch(config ->
+                                Part.isSink(config) || Types.ofSource(config).ends(config));
     }
 
     private Map<String, Pipeline.Job> jobs() {

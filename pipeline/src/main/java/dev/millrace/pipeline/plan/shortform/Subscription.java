@@ -21,11 +21,6 @@ import java.util.stream.Stream;
  */
 record Subscription(List<Topics> topics, List<String> excluded) {
 
-    /** Returns whether a config has topics to read. */
-    static boolean isIn(Map<String, String> config) {
-        return config.containsKey(ConnectorDefinition.TOPICS) || config.containsKey(ConnectorDefinition.TOPICS_REGEX);
-    }
-
     /** Returns the subscription in a sink's config, in terms of the topics that the pipeline writes. */
     static Subscription in(Map<String, String> config, List<Topics> written) {
         List<Pattern> patterns = new ArrayList<>();

@@ -1,10 +1,11 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
-import dev.millrace.pipeline.declaration.Variables;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +54,7 @@ final class Wiring {
 
     Subscription of(Sink sink) {
         Place from = sink.endpoint().at("from");
-        if (Subscription.isIn(sink.endpoint().config())) {
+        if (Part.isSink(sink.endpoint().config())) {
             if (!sink.from().isEmpty()) {
                 throw from.error("config names the topics too: remove one of them");
             }
@@ -200,7 +201,7 @@ final class Wiring {
         Set<String> names = new LinkedHashSet<>(topics);
         names.addAll(alternatives);
         String listed = topics.stream().limit(LISTED_MAX).collect(Collectors.joining(", "));
-        return Variables.nearest(name, names) + ": "
+        return Hints.didYouMean(name, names) + ": "
                 + (topics.isEmpty()
                         ? ""
                         : "choose among " + listed + (topics.size() > LISTED_MAX ? " and more" : "") + ", or ")

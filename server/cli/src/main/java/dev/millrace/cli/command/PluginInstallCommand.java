@@ -47,7 +47,9 @@ final class PluginInstallCommand extends ResultCommand {
                         "FILE",
                         "Maven's settings, with mirrors, proxies and logins. Default: ~/.m2/settings.xml."))
                 .addOption(Command.valued(
-                        "to", "FOLDER", "The folder for the plugin's folder. Default: one that all commands search."))
+                        "to",
+                        "FOLDER",
+                        "The folder for the plugin's folder. Default: a folder that all commands search."))
                 .addOptionGroup(new OptionGroup()
                         .addOption(Command.flag("replace", "Remove the artifact's other versions from that folder."))
                         .addOption(Command.flag(

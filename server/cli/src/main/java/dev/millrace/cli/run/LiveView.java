@@ -2,7 +2,6 @@ package dev.millrace.cli.run;
 
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
@@ -38,9 +37,7 @@ final class LiveView {
         for (Pipeline.View view : part.whole().show()) {
             for (DeclaredConnector connector : part.connectors()) {
                 Map<String, String> config = connector.config();
-                if (view.intervalMs() != null
-                        && Part.of(connector).kind() == Account.Kind.SINK
-                        && view.sharesDatabaseWith(config)) {
+                if (view.intervalMs() != null && Part.isSink(config) && view.sharesDatabaseWith(config)) {
                     var database = new QueryView(loaders.apply(config));
                     views.add(new LiveView(
                             view.title(), connector.label(), view.intervalMs(), () -> database.render(view)));

@@ -8,6 +8,7 @@ import dev.millrace.pipeline.report.RunReport;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Shows the progress, the warnings and the repeated queries of a run. Not thread-safe. */
@@ -38,9 +39,9 @@ final class RunDisplay {
         if (showsWarnings(nowMs)) {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
         }
+        Optional<Completion> completion = finite ? Completion.of(progress) : Optional.empty();
         console.progress(
-                Completion.of(progress)
-                        .filter(share -> finite)
+                completion
                         .map(share -> bar.line(share.done(), share.total(), nowMs))
                         .orElseGet(() -> progress.line((nowMs - startedMs) / 1000.0)),
                 nowMs);

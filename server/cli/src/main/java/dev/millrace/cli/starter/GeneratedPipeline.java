@@ -1,13 +1,9 @@
 package dev.millrace.cli.starter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.secret.LiteralSecrets;
+import dev.millrace.connect.worker.code.Digests;
 import dev.millrace.pipeline.declaration.Variables;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +41,6 @@ public final class GeneratedPipeline {
     /** No argument can contain it. */
     private static final String MARK = "\0";
 
-    private static final int DIGEST_BYTES = 6;
-
     private final Map<String, String> passwords = new LinkedHashMap<>();
     private final Map<String, Object> file = new LinkedHashMap<>();
     private final String name;
@@ -68,7 +62,7 @@ public final class GeneratedPipeline {
             put(sink, "table", output.table());
             parts.put("sinks", Map.of(sourceName.equalsIgnoreCase("target") ? "sink" : "target", sink));
             // The keys below don't change the name: such a copy continues the one without them.
-            name = "copy-" + digest(dump(parts));
+            name = "copy-" + Digests.abbreviate(Digests.of(dump(parts)));
             put(sink, "from", output.topic() == null ? List.of() : List.of(output.topic()));
         } else {
             name = "preview";
@@ -138,14 +132,5 @@ public final class GeneratedPipeline {
         options.setSplitLines(false);
         options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
         return new Yaml(options).dump(tree);
-    }
-
-    private static String digest(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JVM has SHA-256", e);
-        }
     }
 }

@@ -83,7 +83,7 @@ public final class Settings {
                     ConfigDef.Type.BOOLEAN,
                     false,
                     ConfigDef.Importance.LOW,
-                    "Whether auto.evolve adds the column of a required field without a default too, as one that allows null.")
+                    "Whether auto.evolve adds the column of a required field without a default too. That column allows null.")
             .define(
                     TABLE_NAME_FORMAT,
                     ConfigDef.Type.STRING,

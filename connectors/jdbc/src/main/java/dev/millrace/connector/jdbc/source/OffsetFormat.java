@@ -158,7 +158,7 @@ public final class OffsetFormat {
         return new Position(new Key(values), offset.get(COMPLETED) instanceof Number ms ? ms.longValue() : null);
     }
 
-    /** Returns whether an offset is a position in this order, or in one that it does not name. */
+    /** Returns whether an offset names this order or none. */
     boolean hasOrderOf(Map<String, ?> offset) {
         return offset.get(ORDER) == null || order.equals(offset.get(ORDER));
     }

@@ -26,7 +26,7 @@ final class FilePath {
         return path.toLowerCase(Locale.ROOT).endsWith(".gz");
     }
 
-    /** Returns the absolute path. One that begins with a reference to a config provider stays as it is. */
+    /** Returns the absolute path. A path that begins with a reference to a config provider stays as it is. */
     static String resolve(Path directory, String path, Place place) {
         try {
             return path.startsWith("${")

@@ -1,10 +1,10 @@
 package dev.millrace.pipeline.plan.shortform.type;
 
+import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
-import dev.millrace.pipeline.declaration.Variables;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -159,7 +159,7 @@ public final class Types {
         List<String> known = types.toList();
         if (!CLASS_NAME.matcher(name).matches()) {
             throw endpoint.at("type")
-                    .error("no type '" + name + "'" + Variables.nearest(name, known) + ": choose one of "
+                    .error("no type '" + name + "'" + Hints.didYouMean(name, known) + ": choose one of "
                             + String.join(", ", known) + ", or name a connector class");
         }
         return name;
