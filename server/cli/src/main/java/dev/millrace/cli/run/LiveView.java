@@ -39,8 +39,8 @@ final class LiveView {
                 Map<String, String> config = connector.config();
                 if (view.intervalMs() != null && Part.isSink(config) && view.sharesDatabaseWith(config)) {
                     var database = new QueryView(loaders.apply(config));
-                    views.add(new LiveView(
-                            view.title(), connector.label(), view.intervalMs(), () -> database.render(view)));
+                    views.add(new LiveView(view.title(), connector.label(), view.intervalMs(), () -> database.rows(view)
+                            .orElse("")));
                     break;
                 }
             }

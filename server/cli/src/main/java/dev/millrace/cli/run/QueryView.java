@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -31,6 +32,11 @@ final class QueryView {
     }
 
     String render(Pipeline.View view) {
+        return rows(view).orElse("  nothing: no table was made\n");
+    }
+
+    /** Returns nothing while a table of the query does not exist, since no record has reached its sink. */
+    Optional<String> rows(Pipeline.View view) {
         try (Connection connection = connect(view);
                 var statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(view.query())) {
@@ -50,17 +56,24 @@ final class QueryView {
                 table.add(row);
                 count++;
             }
-            return table.render();
+            return Optional.of(table.render());
         } catch (SQLException e) {
-            if (NO_SUCH_TABLE.contains(
-                    e.getSQLState())) { // No record has reached the sink, so the table does not exist.
-                return "  nothing: no table was made\n";
+            if (isMissingTable(e)) {
+                return Optional.empty();
             }
             String reason = OTHER_CASE.equals(e.getSQLState())
                     ? "the table's name has another letter case: put the names of tables and columns in double quotes"
                     : String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
             throw new UserError("show: '" + view.query() + "' failed on " + shown(view.url()) + ": " + reason, e);
         }
+    }
+
+    private static boolean isMissingTable(SQLException error) {
+        String state = error.getSQLState();
+        // SQLite's driver has no states.
+        return state == null
+                ? String.valueOf(error.getMessage()).contains("(no such table: ")
+                : NO_SUCH_TABLE.contains(state);
     }
 
     boolean hasDriver(Pipeline.View view) {
