@@ -1,6 +1,6 @@
 package dev.millrace.server;
 
-import dev.millrace.cli.command.Millrace;
+import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.logging.StopHook;
 
 /** The entry point of {@code millrace}. */

@@ -15,7 +15,7 @@ class ArchitectureTest {
     static final ArchRule packages_use_those_below_them_only = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .layer("command")
-            .definedBy("dev.millrace.cli.command..")
+            .definedBy("dev.millrace.cli.main..", "dev.millrace.cli.command..")
             .layer("run")
             .definedBy("dev.millrace.cli.run..")
             .layer("cluster")
@@ -46,7 +46,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_commands_know_how_arguments_are_parsed = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.millrace.cli.command..")
+            .resideOutsideOfPackages("dev.millrace.cli.main..", "dev.millrace.cli.command..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.commons.cli..");
@@ -54,7 +54,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_commands_and_runs_know_the_process = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.millrace.cli.command..", "dev.millrace.cli.run..")
+            .resideOutsideOfPackages("dev.millrace.cli.main..", "dev.millrace.cli.command..", "dev.millrace.cli.run..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.millrace.cli.command.Millrace;
+import dev.millrace.cli.main.Millrace;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
 import dev.millrace.pipeline.report.RunReport;

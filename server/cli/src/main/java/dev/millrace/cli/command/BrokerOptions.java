@@ -15,11 +15,11 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The options that name a cluster and the settings of its clients. */
-final class BrokerOptions {
+public final class BrokerOptions {
 
     private BrokerOptions() {}
 
-    static Option commandConfig() {
+    public static Option commandConfig() {
         return Command.valued(
                 "command-config",
                 "FILE",
@@ -28,7 +28,7 @@ final class BrokerOptions {
     }
 
     /** Returns the cluster of {@code --bootstrap-servers} and {@code --command-config}; empty without both. */
-    static Optional<BrokerAccess> access(Invocation invocation) throws UsageException {
+    public static Optional<BrokerAccess> access(Invocation invocation) throws UsageException {
         Optional<String> named = invocation.value("bootstrap-servers");
         Optional<Path> file = invocation.value("command-config").map(Path::of);
         if (file.isEmpty()) {

@@ -4,7 +4,7 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** A command of {@code millrace}. Stateless: one object serves any number of calls. */
-interface Command {
+public interface Command {
 
     String name();
 
@@ -29,6 +29,11 @@ interface Command {
     /** Returns an option without a value. */
     static Option flag(String name, String description) {
         return Option.builder().longOpt(name).desc(description).get();
+    }
+
+    /** Returns the option of commands that can show their changes first. */
+    static Option dryRun() {
+        return flag("dry-run", "Show the changes, and make none.");
     }
 
     /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */

@@ -10,30 +10,31 @@ import java.util.regex.Pattern;
 import org.apache.commons.cli.Option;
 
 /** The argument {@code PATH} with the option {@code --set}: a connector file, a folder of them, or a pipeline. */
-final class DeclarationArgument {
-    static final String HELP = " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
+public final class DeclarationArgument {
+    public static final String HELP =
+            " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
 
     private static final Pattern DATA_FILE = Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt)(\\.gz)?$");
 
     private DeclarationArgument() {}
 
-    static Option setOption() {
+    public static Option setOption() {
         return Command.valued(
                 "set", "VARIABLE=VALUE", "The value of one of the pipeline's variables. May be given several times.");
     }
 
-    static Path path(Invocation invocation) throws UsageException {
+    public static Path path(Invocation invocation) throws UsageException {
         return Path.of(invocation.requiredArgument("PATH"));
     }
 
     /** Returns a reader with the variables of {@code --set} and further ones, such as {@code data.dir}. */
-    static DeclarationReader reader(Invocation invocation, Map<String, String> given) throws UsageException {
+    public static DeclarationReader reader(Invocation invocation, Map<String, String> given) throws UsageException {
         Path layouts = Path.of(System.getProperty("millrace.home", "."), "config", "layouts");
         return new DeclarationReader(List.of(layouts), invocation.assignments("set"), given);
     }
 
     /** Names the skipped entries of a folder, and refuses a folder without connector files. */
-    static void requireContent(Invocation invocation, Declaration declaration) throws UsageException {
+    public static void requireContent(Invocation invocation, Declaration declaration) throws UsageException {
         declaration
                 .skipped()
                 .forEach(entry -> invocation.progress(
@@ -47,7 +48,7 @@ final class DeclarationArgument {
     }
 
     /** Reads the argument, and fails on the first file with an error. */
-    static Declaration read(Invocation invocation, Map<String, String> given) throws UsageException {
+    public static Declaration read(Invocation invocation, Map<String, String> given) throws UsageException {
         Path path = path(invocation);
         Declaration declaration = reader(invocation, given).read(path);
         if (declaration.kind() == Declaration.Kind.FILE

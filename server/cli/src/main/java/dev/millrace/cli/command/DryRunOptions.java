@@ -18,11 +18,11 @@ import java.util.Objects;
 import org.apache.commons.cli.Options;
 
 /** The options of commands that run a connector's stages in this process. */
-final class DryRunOptions {
+public final class DryRunOptions {
 
     private DryRunOptions() {}
 
-    static Options options() {
+    public static Options options() {
         return new Options()
                 .addOption(DeclarationArgument.setOption())
                 .addOption(Command.valued(
@@ -35,17 +35,17 @@ final class DryRunOptions {
                 .addOption(Command.valued("override", "NAME=VALUE", "A server setting. May be given several times."));
     }
 
-    static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
+    public static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
         Declaration declaration = DeclarationArgument.read(
                 invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
         return Planner.plan(declaration, job -> false).connectors();
     }
 
-    static DryRun open(Invocation invocation) throws UsageException {
+    public static DryRun open(Invocation invocation) throws UsageException {
         return new DryRun(worker(invocation));
     }
 
-    static WorkerConfig worker(Invocation invocation) throws UsageException {
+    public static WorkerConfig worker(Invocation invocation) throws UsageException {
         Path file = invocation.value("config").map(Path::of).orElse(null);
         List<String> overrides = new ArrayList<>(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);

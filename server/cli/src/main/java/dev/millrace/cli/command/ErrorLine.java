@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
  * Prints the error that ends a command as one line on standard error. Stack traces of errors that the user can't fix go to
  * the log.
  */
-final class ErrorLine {
+public final class ErrorLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ErrorLine.class);
 
     private ErrorLine() {}
 
     /** Prints the line for an exception, or one for each error of a compilation. */
-    static void print(PrintWriter err, Throwable exception) {
+    public static void print(PrintWriter err, Throwable exception) {
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }

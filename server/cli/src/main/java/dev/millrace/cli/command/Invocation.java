@@ -10,32 +10,32 @@ import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 
 /** The options and arguments of a command, and its output. */
-final class Invocation {
+public final class Invocation {
 
     private final CommandLine line;
     private final PrintWriter out;
     private final PrintWriter err;
 
-    Invocation(CommandLine line, PrintWriter out, PrintWriter err) {
+    public Invocation(CommandLine line, PrintWriter out, PrintWriter err) {
         this.line = line;
         this.out = out;
         this.err = err;
     }
 
-    PrintWriter out() {
+    public PrintWriter out() {
         return out;
     }
 
-    PrintWriter err() {
+    public PrintWriter err() {
         return err;
     }
 
-    boolean has(String option) {
+    public boolean has(String option) {
         return line.hasOption(option);
     }
 
     /** Returns the value of an option that may be given once. */
-    Optional<String> value(String option) throws UsageException {
+    public Optional<String> value(String option) throws UsageException {
         List<String> values = values(option);
         if (values.size() > 1) {
             throw new UsageException(
@@ -45,19 +45,19 @@ final class Invocation {
     }
 
     /** Returns the values of an option that may be given several times. */
-    List<String> values(String option) {
+    public List<String> values(String option) {
         String[] values = line.getOptionValues(option);
         return values == null ? List.of() : List.of(values);
     }
 
     /** Returns the whole number of an option that may be given once. */
-    Optional<Integer> number(String option, int min) throws UsageException {
+    public Optional<Integer> number(String option, int min) throws UsageException {
         Optional<String> value = value(option);
         return value.isEmpty() ? Optional.empty() : Optional.of(parseNumber(option, value.get(), min));
     }
 
     /** Returns the whole numbers of an option that may be given several times. */
-    List<Integer> numbers(String option, int min) throws UsageException {
+    public List<Integer> numbers(String option, int min) throws UsageException {
         List<Integer> numbers = new ArrayList<>();
         for (String value : values(option)) {
             numbers.add(parseNumber(option, value, min));
@@ -74,7 +74,7 @@ final class Invocation {
     }
 
     /** Returns whether {@code --output} asks for JSON. */
-    boolean wantsJson() throws UsageException {
+    public boolean wantsJson() throws UsageException {
         String output = value("output").orElse("text");
         return switch (output) {
             case "json" -> true;
@@ -84,7 +84,7 @@ final class Invocation {
     }
 
     /** Returns the values of an option in the form {@code NAME=VALUE}. */
-    Map<String, String> assignments(String option) throws UsageException {
+    public Map<String, String> assignments(String option) throws UsageException {
         Map<String, String> assigned = new LinkedHashMap<>();
         for (String value : values(option)) {
             int equals = value.indexOf('=');
@@ -97,25 +97,25 @@ final class Invocation {
     }
 
     /** Prints a line of progress on standard error. */
-    void progress(String text) {
+    public void progress(String text) {
         err.println(TerminalText.line(text));
         err.flush();
     }
 
     /** Returns all arguments after the options. */
-    List<String> arguments() {
+    public List<String> arguments() {
         return List.copyOf(line.getArgList());
     }
 
     /** Returns the only argument, which help shows under this name. */
-    String requiredArgument(String name) throws UsageException {
+    public String requiredArgument(String name) throws UsageException {
         return argument()
                 .filter(given -> !given.isEmpty())
                 .orElseThrow(() -> new UsageException("no " + name + " given"));
     }
 
     /** Returns the argument after the options, if there is one. */
-    Optional<String> argument() throws UsageException {
+    public Optional<String> argument() throws UsageException {
         List<String> arguments = line.getArgList();
         if (arguments.size() > 1) {
             throw new UsageException("one argument too many: " + arguments.get(1));

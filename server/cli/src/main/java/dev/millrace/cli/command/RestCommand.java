@@ -4,10 +4,10 @@ import dev.millrace.cli.client.RestClient;
 import org.apache.commons.cli.Options;
 
 /** A command that calls a worker's REST API. */
-abstract class RestCommand extends ResultCommand {
+public abstract class RestCommand extends ResultCommand {
     private static final String DEFAULT_URL = "http://127.0.0.1:8083";
 
-    abstract Result run(Invocation invocation, RestClient client) throws Exception;
+    protected abstract Result run(Invocation invocation, RestClient client) throws Exception;
 
     @Override
     public final Options options() {
@@ -17,7 +17,7 @@ abstract class RestCommand extends ResultCommand {
     }
 
     @Override
-    final Result run(Invocation invocation) throws Exception {
+    protected final Result run(Invocation invocation) throws Exception {
         String url = invocation.value("url").orElse(System.getenv().getOrDefault("MILLRACE_URL", DEFAULT_URL));
         return run(invocation, new RestClient(url));
     }

@@ -9,8 +9,8 @@ import java.util.List;
  * @param lines the text form
  * @param status the exit status
  */
-record Result(Object json, List<String> lines, int status) {
-    Result(Object json, List<String> lines) {
+public record Result(Object json, List<String> lines, int status) {
+    public Result(Object json, List<String> lines) {
         this(json, lines, 0);
     }
 }

@@ -6,10 +6,10 @@ import java.util.List;
 import org.apache.commons.cli.Options;
 
 /** A command that prints its result as text or JSON, and its progress on standard error. Control characters are escaped. */
-abstract class ResultCommand implements Command {
-    abstract Options ownOptions();
+public abstract class ResultCommand implements Command {
+    protected abstract Options ownOptions();
 
-    abstract Result run(Invocation invocation) throws Exception;
+    protected abstract Result run(Invocation invocation) throws Exception;
 
     @Override
     public Options options() {

@@ -1,11 +1,11 @@
 package dev.millrace.cli.command;
 
 /** An error in the command line, with a message for the user. */
-final class UsageException extends Exception {
+public final class UsageException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    UsageException(String message) {
+    public UsageException(String message) {
         super(message);
     }
 }

@@ -6,13 +6,13 @@ import java.time.Duration;
 import org.apache.commons.cli.Options;
 
 /** The options of commands that wait for connectors. */
-final class WaitOptions {
+public final class WaitOptions {
     private static final int WAIT_SECONDS = 60;
     private static final int SETTLE_SECONDS = 2;
 
     private WaitOptions() {}
 
-    static Options addTo(Options options) {
+    public static Options addTo(Options options) {
         return options.addOption(Command.valued(
                         "wait",
                         "SECONDS",
@@ -24,7 +24,7 @@ final class WaitOptions {
                                 + "."));
     }
 
-    static StatusWatch watch(Invocation invocation, RestClient client) throws UsageException {
+    public static StatusWatch watch(Invocation invocation, RestClient client) throws UsageException {
         return new StatusWatch(
                 client,
                 Duration.ofSeconds(invocation.number("wait", 0).orElse(WAIT_SECONDS)),

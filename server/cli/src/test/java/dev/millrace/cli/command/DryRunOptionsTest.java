@@ -2,6 +2,7 @@ package dev.millrace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.command.pipeline.PreviewCommand;
 import java.io.PrintWriter;
 import java.io.Writer;
 import org.apache.commons.cli.DefaultParser;

@@ -2,6 +2,7 @@ package dev.millrace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.main.Millrace;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.Topology;

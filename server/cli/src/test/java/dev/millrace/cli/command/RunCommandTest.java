@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.logging.Logs;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.kafka.KafkaJob;

@@ -1,0 +1,96 @@
+package dev.millrace.cli.command.cluster;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.cluster.LocalCluster;
+import dev.millrace.cli.cluster.Report;
+import dev.millrace.cli.command.BrokerOptions;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.server.TerminalText;
+import dev.millrace.server.UserError;
+import dev.millrace.server.logging.Logs;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.commons.cli.Options;
+
+/** The shared part of the {@code millrace cluster} commands: the choice of the cluster, progress, and the output format. */
+abstract class ClusterCommand implements Command {
+
+    /** Not under ./data, which is the log directory of a server without settings. */
+    private static final String FOLDER = "cluster-data";
+
+    abstract Options ownOptions();
+
+    abstract Report run(Invocation invocation, Consumer<String> progress)
+            throws UsageException, IOException, InterruptedException;
+
+    @Override
+    public final String arguments() {
+        return "";
+    }
+
+    @Override
+    public final Options options() {
+        return ownOptions()
+                .addOption(Command.valued(
+                        "data", "FOLDER", "The folder of the cluster on this machine. Default: ./" + FOLDER + "."))
+                .addOption(
+                        Command.valued("output", "FORMAT", "text or json: how the result is printed. Default: text."));
+    }
+
+    @Override
+    public final int execute(Invocation invocation) throws UsageException, InterruptedException {
+        Optional<String> argument = invocation.argument();
+        if (argument.isPresent()) {
+            throw new UsageException("one argument too many: " + argument.get());
+        }
+        boolean json = invocation.wantsJson();
+        Logs.hideClientRetries();
+        try {
+            Report report = run(invocation, line -> print(json ? invocation.err() : invocation.out(), line));
+            List<String> lines = json ? List.of(new ObjectMapper().writeValueAsString(report)) : report.lines();
+            lines.forEach(line -> print(invocation.out(), line));
+            return 0;
+        } catch (IOException e) {
+            throw new UserError(
+                    "the cluster's folder can't be used (" + e.getClass().getSimpleName() + ": " + e.getMessage()
+                            + "): correct it, or name another with --data",
+                    e);
+        }
+    }
+
+    private static void print(PrintWriter to, String line) {
+        to.println(TerminalText.line(line));
+        to.flush();
+    }
+
+    static LocalCluster local(Invocation invocation, Consumer<String> progress) throws UsageException {
+        return new LocalCluster(Path.of(invocation.value("data").orElse(FOLDER)), progress);
+    }
+
+    /** Returns the options that name any cluster. */
+    static Options accessOptions() {
+        return new Options()
+                .addOption(Command.valued(
+                        "bootstrap-servers",
+                        "HOST:PORT,...",
+                        "Brokers of any cluster, instead of the cluster in --data."))
+                .addOption(BrokerOptions.commandConfig());
+    }
+
+    static BrokerAccess access(Invocation invocation, Consumer<String> progress) throws UsageException, IOException {
+        Optional<BrokerAccess> named = BrokerOptions.access(invocation);
+        if (named.isPresent() && invocation.has("data")) {
+            throw new UsageException("--bootstrap-servers and --data exclude each other");
+        }
+        return named.isPresent()
+                ? named.get()
+                : BrokerAccess.of(local(invocation, progress).bootstrapServers());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.millrace.cli.command.cluster;
+
+import dev.millrace.cli.cluster.Rebalance;
+import dev.millrace.cli.cluster.RebalanceOptions;
+import dev.millrace.cli.cluster.Report;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace cluster rebalance}: spreads the replicas over the brokers. */
+public final class ClusterRebalanceCommand extends ClusterCommand {
+
+    @Override
+    public String name() {
+        return "cluster rebalance";
+    }
+
+    @Override
+    public String description() {
+        return "Spreads the replicas and leaders of all topics evenly over the racks and brokers, and waits for the moves.";
+    }
+
+    @Override
+    Options ownOptions() {
+        return new Options()
+                .addOption(Command.valued(
+                        "replication-factor",
+                        "NUMBER",
+                        "The number of replicas for all topics. Default: each keeps its number."))
+                .addOption(Command.valued(
+                        "without", "ID", "Move all replicas off this broker. May be given several times."))
+                .addOption(Command.valued(
+                        "throttle", "BYTES", "The limit for copying, per second and broker. Default: none."))
+                .addOption(Option.builder()
+                        .longOpt("dry-run")
+                        .desc("Show the moves and change nothing.")
+                        .get())
+                .addOptions(accessOptions());
+    }
+
+    @Override
+    Report run(Invocation invocation, Consumer<String> progress)
+            throws UsageException, IOException, InterruptedException {
+        var options = new RebalanceOptions(
+                invocation.number("replication-factor", 1).orElse(null),
+                Set.copyOf(invocation.numbers("without", 0)),
+                invocation.number("throttle", 1).orElse(null),
+                invocation.has("dry-run"));
+        return Rebalance.run(access(invocation, progress), options, progress);
+    }
+}

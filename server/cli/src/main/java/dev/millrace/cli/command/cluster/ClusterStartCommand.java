@@ -1,0 +1,68 @@
+package dev.millrace.cli.command.cluster;
+
+import dev.millrace.cli.cluster.HttpPorts;
+import dev.millrace.cli.cluster.Report;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.OptionGroup;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace cluster start}: starts a cluster on this machine. */
+public final class ClusterStartCommand extends ClusterCommand {
+
+    @Override
+    public String name() {
+        return "cluster start";
+    }
+
+    @Override
+    public String description() {
+        return "Starts a cluster on this machine in the background. A later call starts the stopped nodes with their data.";
+    }
+
+    @Override
+    Options ownOptions() {
+        return new Options()
+                .addOption(Option.builder("n")
+                        .longOpt("nodes")
+                        .hasArg()
+                        .argName("NUMBER")
+                        .desc("The number of nodes of a new cluster. Default: 3.")
+                        .get())
+                .addOption(Command.valued(
+                        "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."))
+                .addOptionGroup(
+                        new OptionGroup()
+                                .addOption(
+                                        Command.valued(
+                                                "workers-port",
+                                                "PORT",
+                                                "Runs a Connect worker and the schema registry on each node of a new cluster, from this port on, such as 8083."))
+                                .addOption(
+                                        Command.valued(
+                                                "schemas-port",
+                                                "PORT",
+                                                "Runs the schema registry on each node of a new cluster, from this port on, such as 8081.")));
+    }
+
+    @Override
+    Report run(Invocation invocation, Consumer<String> progress)
+            throws UsageException, IOException, InterruptedException {
+        Path launcher = Path.of(System.getProperty("millrace.home", "."), "bin", "millrace")
+                .toAbsolutePath();
+        boolean workers = invocation.has("workers-port");
+        Optional<Integer> httpPort = invocation.number(workers ? "workers-port" : "schemas-port", 1);
+        return local(invocation, progress)
+                .start(
+                        launcher,
+                        invocation.number("nodes", 1).orElse(null),
+                        invocation.number("base-port", 1).orElse(null),
+                        httpPort.map(port -> new HttpPorts(port, workers)).orElse(null));
+    }
+}

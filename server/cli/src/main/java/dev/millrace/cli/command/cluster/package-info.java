@@ -1,0 +1,2 @@
+/** The commands of {@code millrace cluster}. */
+package dev.millrace.cli.command.cluster;

@@ -1,0 +1,102 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DeclarationArgument;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.WaitOptions;
+import dev.millrace.cli.deploy.Deployer;
+import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ApplyRequest.Flag;
+import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace apply}: makes the cluster's connectors equal to the files. */
+public final class ApplyCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "apply";
+    }
+
+    @Override
+    public String arguments() {
+        return "PATH";
+    }
+
+    @Override
+    public String description() {
+        return "Validates all changed connectors, deploys them, and waits until they run." + DeclarationArgument.HELP;
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return WaitOptions.addTo(requestOptions().addOption(Command.dryRun()));
+    }
+
+    static Options requestOptions() {
+        return new Options()
+                .addOption(DeclarationArgument.setOption())
+                .addOption(Command.valued(
+                        "deployment",
+                        "NAME",
+                        "The deployment that owns these connectors. Default: the name: of a pipeline, otherwise none."))
+                .addOption(Command.flag("prune", "Delete the deployment's connectors that PATH does not declare."))
+                .addOption(Command.flag("take-over", "Allow changes to connectors of another deployment."))
+                .addOption(Command.flag("skip-topics", "Neither check nor create the topics of a pipeline."));
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        boolean dryRun = invocation.has("dry-run");
+        StatusWatch watch = WaitOptions.watch(invocation, client);
+        Plan plan = plan(invocation, client);
+        return RolloutResult.of(send(invocation, client, plan, dryRun), dryRun, plan.connectors(), watch);
+    }
+
+    static Plan plan(Invocation invocation, RestClient client) throws UsageException {
+        Declaration declaration = DeclarationArgument.read(invocation, Map.of());
+        DeclarationArgument.requireContent(invocation, declaration);
+        return Planner.plan(declaration, job -> client.isMillrace());
+    }
+
+    static ApplyReport send(Invocation invocation, RestClient client, Plan plan, boolean dryRun) throws UsageException {
+        Declaration declaration = plan.declaration();
+        if (invocation.has("prune") && declaration.kind() == Declaration.Kind.FILE) {
+            throw new UsageException("--prune needs the whole deployment: name the folder instead of one file");
+        }
+        String deployment = invocation.value("deployment").orElse(declaration.name());
+        if (deployment != null && deployment.isBlank()) {
+            throw new UsageException("--deployment is empty: give it a name");
+        }
+        if (plan.jobs().size() < declaration.jobs().size()) {
+            invocation.progress(
+                    "note: Kafka Connect's workers run no jobs, so these are not deployed; start them with millrace run "
+                            + DeclarationArgument.path(invocation) + " --bootstrap-servers HOST:PORT --only "
+                            + String.join(",", declaration.jobs()));
+        }
+        Set<Flag> flags = Stream.of(Flag.values())
+                .filter(flag -> switch (flag) {
+                    case DRY_RUN -> dryRun;
+                    case PRUNE -> invocation.has("prune");
+                    case TAKE_OVER -> invocation.has("take-over");
+                    case STRICT -> declaration.kind() == Declaration.Kind.PIPELINE;
+                    case REPLACE, VALIDATED, NO_HISTORY -> false;
+                })
+                .collect(Collectors.toSet());
+        var deployer = new Deployer(client, invocation::progress);
+        ApplyRequest request = plan.request(deployment, !invocation.has("skip-topics"), flags);
+        ApplyReport report = deployer.apply(request, plan.artifacts());
+        return declaration.kind() == Declaration.Kind.PIPELINE ? deployer.withUndeclaredParts(request, report) : report;
+    }
+}

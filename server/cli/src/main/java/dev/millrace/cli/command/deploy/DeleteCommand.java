@@ -1,0 +1,52 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.WaitOptions;
+import dev.millrace.cli.deploy.Deployer;
+import dev.millrace.cli.deploy.Selection;
+import dev.millrace.connect.deploy.ApplyReport;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace delete}: deletes connectors and whole deployments. */
+public final class DeleteCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "delete";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME...";
+    }
+
+    @Override
+    public String description() {
+        return "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options().addOption(SelectionOptions.deploymentOption()).addOption(Command.dryRun());
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        Optional<String> deployment = SelectionOptions.deployment(invocation);
+        if (invocation.arguments().isEmpty() && deployment.isEmpty()) {
+            throw new UsageException("no NAME given");
+        }
+        boolean dryRun = invocation.has("dry-run");
+        Selection selection = deployment.isPresent()
+                ? Selection.ofDeployment(client, deployment.get())
+                : Selection.of(client, invocation.arguments());
+        ApplyReport report = new Deployer(client, invocation::progress).delete(selection, dryRun);
+        return RolloutResult.of(report, dryRun, List.of(), WaitOptions.watch(invocation, client));
+    }
+}

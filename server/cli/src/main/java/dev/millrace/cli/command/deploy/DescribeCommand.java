@@ -1,0 +1,54 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.deploy.DeploymentDescription;
+import dev.millrace.cli.deploy.Description;
+import dev.millrace.cli.deploy.Selection;
+import java.util.List;
+import java.util.Optional;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace describe}: shows one connector in detail, or the parts of a deployment. */
+public final class DescribeCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "describe";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    public String description() {
+        return "Shows the state, progress and failures of a pipeline's parts, or of a connector's tasks with its config.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options()
+                .addOption(SelectionOptions.deploymentOption())
+                .addOption(Command.flag("trace", "Show the whole stack trace of each failure."));
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException {
+        Optional<String> deployment = SelectionOptions.deployment(invocation);
+        if (deployment.isEmpty()) {
+            deployment = Selection.of(client, List.of(invocation.requiredArgument("NAME"))).deployments().stream()
+                    .findFirst();
+        }
+        if (deployment.isPresent()) {
+            DeploymentDescription parts = DeploymentDescription.read(client, deployment.get());
+            return new Result(parts, parts.lines(invocation.has("trace")));
+        }
+        Description description = Description.read(client, invocation.requiredArgument("NAME"));
+        return new Result(description, description.lines(invocation.has("trace")));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DeclarationArgument;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.WaitOptions;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.pipeline.plan.Plan;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace diff}: shows the changes that {@code apply} would make. */
+public final class DiffCommand extends RestCommand {
+    private static final int STATUS_DIFFERENT = 3;
+
+    @Override
+    public String name() {
+        return "diff";
+    }
+
+    @Override
+    public String arguments() {
+        return "PATH";
+    }
+
+    @Override
+    public String description() {
+        return "Shows and validates the changes that apply would make." + DeclarationArgument.HELP;
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return ApplyCommand.requestOptions()
+                .addOption(Command.flag("exit-code", "End with status " + STATUS_DIFFERENT + " if there are changes."));
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        Plan plan = ApplyCommand.plan(invocation, client);
+        ApplyReport report = ApplyCommand.send(invocation, client, plan, true);
+        Result result = RolloutResult.of(report, true, plan.connectors(), WaitOptions.watch(invocation, client));
+        return invocation.has("exit-code") && report.differs() && !report.failed()
+                ? new Result(result.json(), result.lines(), STATUS_DIFFERENT)
+                : result;
+    }
+}

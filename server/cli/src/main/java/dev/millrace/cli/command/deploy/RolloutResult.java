@@ -1,0 +1,64 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.RestException;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.deploy.ChangeText;
+import dev.millrace.cli.deploy.Finding;
+import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Waits for the connectors of a rollout, and makes the command's result. */
+final class RolloutResult {
+    private RolloutResult() {}
+
+    /** The JSON form. */
+    record Json(
+            boolean dryRun,
+            List<Change> changes,
+            Map<String, Change.Outcome> topics,
+            List<Finding> problems,
+            List<StatusWatch.Observed> connectors) {}
+
+    static Result of(ApplyReport report, boolean dryRun, List<DeclaredConnector> declared, StatusWatch watch)
+            throws InterruptedException {
+        List<Problem> problems = new ArrayList<>(report.problems());
+        List<StatusWatch.Observed> observed = List.of();
+        if (!dryRun && !report.failed()) {
+            try {
+                observed = await(report, watch);
+            } catch (RestException e) {
+                problems.add(Problem.error("", "", "the connectors' states are unknown: " + e.getMessage()));
+            }
+        }
+        List<Finding> findings =
+                problems.stream().map(problem -> Finding.of(problem, declared)).toList();
+        List<String> lines = new ArrayList<>(ChangeText.of(report, dryRun));
+        observed.forEach(connector -> lines.addAll(connector.lines()));
+        findings.forEach(finding -> lines.add(finding.text()));
+        boolean reached = observed.stream().allMatch(StatusWatch.Observed::reached);
+        if (!reached) {
+            lines.add("error: the configs are deployed, but not all connectors work: correct the cause"
+                    + (watch.client().isMillrace() ? ", or use millrace rollback NAME" : ""));
+        }
+        return new Result(
+                new Json(dryRun, report.changes(), report.topics(), findings, observed),
+                lines,
+                reached && problems.stream().noneMatch(Problem::blocks) ? 0 : 1);
+    }
+
+    /** Includes unchanged connectors, so that a repeated apply does not pass while one is failed. */
+    private static List<StatusWatch.Observed> await(ApplyReport report, StatusWatch watch) throws InterruptedException {
+        Map<String, TargetState> targets = report.changes().stream()
+                .filter(change -> change.action() != Change.Action.DELETE)
+                .collect(Collectors.toMap(Change::connector, Change::state));
+        return watch.await(targets);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.millrace.cli.command.deploy;
+
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.connect.plan.TargetState;
+
+/** {@code millrace pause}, {@code resume} and {@code stop}. */
+public final class TargetStateCommand extends LifecycleCommand {
+    private final TargetState target;
+
+    public TargetStateCommand(TargetState target) {
+        this.target = target;
+    }
+
+    @Override
+    public String name() {
+        return Connectors.verb(target);
+    }
+
+    @Override
+    public String description() {
+        return switch (target) {
+            case PAUSED ->
+                "Pauses connectors or whole pipelines. Their tasks keep their connections, and move no records.";
+            case RUNNING -> "Resumes paused or stopped connectors, or whole pipelines.";
+            case STOPPED -> "Stops connectors or whole pipelines, and ends their tasks. Configs and offsets stay.";
+        };
+    }
+
+    @Override
+    TargetState send(Invocation invocation, RestClient client, String name, TargetState present) {
+        new Connectors(client).setTarget(name, target);
+        return target;
+    }
+}

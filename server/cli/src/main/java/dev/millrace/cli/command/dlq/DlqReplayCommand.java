@@ -1,0 +1,64 @@
+package dev.millrace.cli.command.dlq;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.worker.answer.DeadLetter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** Replays dead letters. */
+public final class DlqReplayCommand extends RestCommand {
+
+    @Override
+    public String name() {
+        return "dlq replay";
+    }
+
+    @Override
+    public String arguments() {
+        return "CONNECTOR [ID...]";
+    }
+
+    @Override
+    public String description() {
+        return "Delivers a connector's pending dead letters again, each once.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options().addOption(Command.valued("limit", "N", "Replays the first N letters. Default: 100000."));
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException {
+        List<String> arguments = invocation.arguments();
+        if (arguments.isEmpty() || arguments.get(0).isEmpty()) {
+            throw new UsageException("no CONNECTOR given");
+        }
+        Map<String, Object> selection = new HashMap<>(Map.of("ids", arguments.subList(1, arguments.size())));
+        invocation.number("limit", 1).ifPresent(limit -> selection.put("limit", limit));
+        client.requireMillrace(name());
+        invocation.progress("Reading the dead letters of " + arguments.get(0));
+        DeadLetter.Replay replay = RestClient.as(
+                client.send(
+                        "POST", RestClient.path("connectors", arguments.get(0), "dead-letters", "replay"), selection),
+                DeadLetter.Replay.class);
+        List<String> lines = new ArrayList<>();
+        replay.errors().forEach((id, error) -> lines.add(id + ": " + error));
+        lines.add(replay.replayed() + " replayed" + count(replay.duplicates(), "skipped as duplicates")
+                + count(replay.failed(), "failed and still in the queue")
+                + count(replay.remaining(), "left for the next replay"));
+        return new Result(replay, lines, replay.failed() == 0 ? 0 : 1);
+    }
+
+    private static String count(long letters, String label) {
+        return letters == 0 ? "" : ", " + letters + " " + label;
+    }
+}

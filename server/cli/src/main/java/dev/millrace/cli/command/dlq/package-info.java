@@ -1,0 +1,2 @@
+/** The commands of {@code millrace dlq}. */
+package dev.millrace.cli.command.dlq;

@@ -1,0 +1,69 @@
+package dev.millrace.cli.command.offsets;
+
+import dev.millrace.cli.client.Connectors;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.WaitOptions;
+import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.cli.offsets.OffsetChange;
+import dev.millrace.cli.offsets.OffsetTarget;
+import dev.millrace.cli.offsets.OffsetText;
+import dev.millrace.cli.offsets.PartitionChoice;
+import dev.millrace.server.UserError;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.cli.Options;
+import org.jspecify.annotations.Nullable;
+
+/** The shared part of the commands that change offsets. */
+abstract class OffsetChangeCommand extends RestCommand {
+    @Override
+    public final String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return WaitOptions.addTo(new Options().addOption(Command.dryRun()));
+    }
+
+    static Options withChoice(Options options) {
+        return options.addOption(
+                        Command.valued("topic", "TOPIC", "Only this topic of a sink. May be given several times."))
+                .addOption(Command.valued(
+                        "partition", "NUMBER", "Only this partition of a sink. May be given several times."));
+    }
+
+    static PartitionChoice choice(Invocation invocation) throws UsageException {
+        return new PartitionChoice(invocation.values("topic"), invocation.numbers("partition", 0));
+    }
+
+    static Result change(Invocation invocation, RestClient client, OffsetTarget target, @Nullable Long timeMs)
+            throws UsageException, InterruptedException {
+        String name = invocation.requiredArgument("NAME");
+        if (new Connectors(client).isJob(name)) { // The worker would refuse only after the job is stopped.
+            throw new UserError(name + " is a job, whose state must match its offsets: "
+                    + "give it another application.id to begin again");
+        }
+        var change = new OffsetChange(name, WaitOptions.watch(invocation, client));
+        boolean dryRun = invocation.has("dry-run");
+        OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
+        List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
+        lines.addAll(report.notes());
+        if (dryRun) {
+            lines.add("dry run: nothing is changed");
+        }
+        report.connectors().forEach(connector -> lines.addAll(connector.lines()));
+        report.errors().forEach(error -> lines.add("error: " + error));
+        return new Result(
+                report,
+                lines,
+                report.errors().isEmpty() && report.connectors().stream().allMatch(StatusWatch.Observed::reached)
+                        ? 0
+                        : 1);
+    }
+}

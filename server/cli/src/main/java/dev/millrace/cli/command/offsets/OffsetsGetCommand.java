@@ -1,0 +1,41 @@
+package dev.millrace.cli.command.offsets;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RestCommand;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.offsets.OffsetClient;
+import dev.millrace.cli.offsets.OffsetText;
+import dev.millrace.cli.offsets.Positions;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace offsets get}: shows committed offsets. */
+public final class OffsetsGetCommand extends RestCommand {
+    @Override
+    public String name() {
+        return "offsets get";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    public String description() {
+        return "Shows the committed offsets of a connector, and the lag of a sink or job.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options();
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException {
+        Positions positions = new OffsetClient(client, invocation.requiredArgument("NAME")).read(null);
+        return new Result(Map.of("offsets", positions.rows()), OffsetText.of(positions));
+    }
+}

@@ -1,0 +1,31 @@
+package dev.millrace.cli.command.offsets;
+
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.offsets.OffsetTarget;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace offsets reset}: removes a connector's offsets. */
+public final class OffsetsResetCommand extends OffsetChangeCommand {
+    @Override
+    public String name() {
+        return "offsets reset";
+    }
+
+    @Override
+    public String description() {
+        return "Removes the offsets of a connector, so that it starts as a new one does.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return withChoice(super.ownOptions());
+    }
+
+    @Override
+    protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        return change(invocation, client, OffsetTarget.none(choice(invocation)), null);
+    }
+}

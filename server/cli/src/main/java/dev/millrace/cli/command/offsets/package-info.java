@@ -1,0 +1,2 @@
+/** The commands of {@code millrace offsets}. */
+package dev.millrace.cli.command.offsets;

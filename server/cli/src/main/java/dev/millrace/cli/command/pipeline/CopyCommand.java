@@ -1,0 +1,169 @@
+package dev.millrace.cli.command.pipeline;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.run.RunOptions;
+import dev.millrace.cli.starter.DataSample;
+import dev.millrace.cli.starter.GeneratedPipeline;
+import dev.millrace.cli.starter.GeneratedPipeline.Input;
+import dev.millrace.cli.starter.GeneratedPipeline.Output;
+import dev.millrace.cli.starter.Location;
+import dev.millrace.cli.starter.TemporaryPipeline;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.server.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.commons.cli.Options;
+import org.jspecify.annotations.Nullable;
+
+/** {@code millrace copy}: runs a pipeline of one source and one sink. */
+public final class CopyCommand implements Command {
+
+    /** A copy has no other clients, and must work beside a server. */
+    private static final List<String> FREE_PORTS =
+            List.of("listeners=PLAINTEXT://127.0.0.1:0", "http.listeners=http://127.0.0.1:0");
+
+    private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(60);
+
+    @Override
+    public String name() {
+        return "copy";
+    }
+
+    @Override
+    public String arguments() {
+        return "FROM TO";
+    }
+
+    @Override
+    public String description() {
+        return "Copies rows exactly once. FROM and TO are CSV files, folders, database files such as shop.db, JDBC URLs or the"
+                + " URLs of Elasticsearch; FROM may be a glob in quotes. The same command again continues the copy.";
+    }
+
+    @Override
+    public Options options() {
+        return new Options()
+                .addOption(DataOptions.tablesOption())
+                .addOption(Command.valued(
+                        "table", "NAME", "The table, index or file to write. Default: named after the input."))
+                .addOption(Command.valued(
+                        "key", "COLUMN[,COLUMN...]", "The columns that identify a row. Default: the primary key."))
+                .addOption(Command.valued(
+                        "where",
+                        "EXPRESSION",
+                        "Copy only the rows for which this holds, such as 'value.amount > 100'."))
+                .addOption(Command.flag("follow", "Go on with new rows until the command is stopped."))
+                .addOption(Command.valued(
+                        "cursor", "COLUMN", "The timestamp column by which new and changed rows of a table are found."))
+                .addOption(Command.flag("fresh", "Forget the earlier runs of this copy, and read all rows again."))
+                .addOption(Command.valued("save", "FILE", "Also write the pipeline's file, without passwords."))
+                .addOption(Command.flag("dry-run", "Print the pipeline, and copy nothing."))
+                .addOption(
+                        Command.valued("data", "FOLDER", "Where each copy has a folder for its data. Default: ./data."))
+                .addOption(
+                        Command.valued("output", "FORMAT", "text or json: how the summary is printed. Default: text."));
+    }
+
+    @Override
+    public int execute(Invocation invocation) throws UsageException, IOException, InterruptedException {
+        boolean json = invocation.wantsJson();
+        GeneratedPipeline pipeline = pipeline(invocation);
+        Optional<String> save = DataOptions.text(invocation, "save");
+        try (var file = new TemporaryPipeline(pipeline, "FROM")) {
+            file.plan();
+            if (save.isPresent()) {
+                save(pipeline, Path.of(save.get()), invocation);
+            }
+            if (invocation.has("dry-run")) {
+                String yaml = pipeline.yaml();
+                invocation
+                        .out()
+                        .print(json ? new ObjectMapper().writeValueAsString(Map.of("pipeline", yaml)) + "\n" : yaml);
+                return 0;
+            }
+            try {
+                return RunCommand.run(runOptions(pipeline, file.file(), invocation), invocation);
+            } catch (PipelineException e) {
+                throw file.byArguments(e);
+            }
+        }
+    }
+
+    private static GeneratedPipeline pipeline(Invocation invocation) throws UsageException, IOException {
+        List<String> arguments = invocation.arguments();
+        if (arguments.size() > 2) {
+            throw new UsageException(arguments.size() + " arguments, but copy takes FROM and TO: put a glob in quotes");
+        }
+        if (arguments.size() < 2 || arguments.stream().anyMatch(String::isBlank)) {
+            throw new UsageException(
+                    "no " + (arguments.isEmpty() || arguments.get(0).isBlank() ? "FROM" : "TO")
+                            + " given: name a file, a folder or a URL");
+        }
+        Input input = DataOptions.input(arguments.get(0), invocation);
+        Location to = DataOptions.location(arguments.get(1));
+        String table = DataOptions.text(invocation, "table").orElse(null);
+        boolean oneTarget = table != null || to.isOneFile();
+        return new GeneratedPipeline(input, new Output(to, table, oneTarget ? onlyTopic(input, invocation) : null));
+    }
+
+    /** Returns the topic of a database's only table; null if the arguments name the one file or table. */
+    private static @Nullable String onlyTopic(Input input, Invocation invocation) throws UsageException, IOException {
+        if (!input.location().isUrl()
+                || (input.tables().size() == 1 && !input.tables().get(0).contains("*"))) {
+            return null;
+        }
+        List<String> topics = DataOptions.sample(input, "FROM", invocation, 1, LISTING_TIMEOUT)
+                .topics();
+        if (topics.size() != 1) {
+            throw new UserError((invocation.has("table") ? "--table" : "TO") + " takes one table, but FROM has "
+                    + DataSample.tables(topics) + ": name one with --tables");
+        }
+        return topics.get(0);
+    }
+
+    private static void save(GeneratedPipeline pipeline, Path file, Invocation invocation) {
+        try {
+            if (!Files.exists(file)) {
+                Files.writeString(file, pipeline.yaml(), StandardOpenOption.CREATE_NEW);
+            } else if (!Files.isRegularFile(file)
+                    || !Arrays.equals(Files.readAllBytes(file), pipeline.yaml().getBytes(StandardCharsets.UTF_8))) {
+                throw new UserError("--save " + file + " exists already: remove it, or name another file");
+            }
+        } catch (IOException e) {
+            throw new UserError("--save " + file + " can't be written (" + e + "): check its folder", e);
+        }
+        invocation.progress("Saved the pipeline. To run it: millrace run " + ShellText.quote(file.toString())
+                + pipeline.passwords().keySet().stream()
+                        .map(variable -> " --set " + variable + "=...")
+                        .collect(Collectors.joining()));
+    }
+
+    private static RunOptions runOptions(GeneratedPipeline pipeline, Path file, Invocation invocation)
+            throws UsageException {
+        return new RunOptions(
+                file,
+                pipeline.passwords(),
+                null,
+                null,
+                DataOptions.text(invocation, "data")
+                        .map(Path::of)
+                        .orElse(Path.of("data"))
+                        .resolve(pipeline.name()),
+                invocation.has("fresh"),
+                FREE_PORTS,
+                Set.of());
+    }
+}

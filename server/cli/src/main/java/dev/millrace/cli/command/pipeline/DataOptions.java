@@ -1,0 +1,75 @@
+package dev.millrace.cli.command.pipeline;
+
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DryRunOptions;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.starter.GeneratedPipeline;
+import dev.millrace.cli.starter.Location;
+import dev.millrace.cli.starter.TemporaryPipeline;
+import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.connect.worker.preview.Sample;
+import dev.millrace.server.logging.Logs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.cli.Option;
+
+/** The arguments and options by which {@code copy} and {@code preview} name data. */
+final class DataOptions {
+
+    private DataOptions() {}
+
+    static Option tablesOption() {
+        return Command.valued(
+                "tables", "NAME[,NAME...]", "The tables or indexes to read; * stands for any text. Default: all.");
+    }
+
+    static Location location(String argument) {
+        return Location.of(argument, Path.of("").toAbsolutePath());
+    }
+
+    static GeneratedPipeline.Input input(String argument, Invocation invocation) throws UsageException {
+        return new GeneratedPipeline.Input(
+                location(argument),
+                names(invocation, "tables"),
+                names(invocation, "key"),
+                text(invocation, "where").orElse(null),
+                invocation.has("follow"),
+                text(invocation, "cursor").orElse(null));
+    }
+
+    /** Refuses an empty value: a shell variable that is not set must not widen a copy. */
+    static Optional<String> text(Invocation invocation, String option) throws UsageException {
+        Optional<String> value = invocation.value(option);
+        if (value.filter(String::isBlank).isPresent()) {
+            throw new UsageException("--" + option + " is empty: give it a value, or leave it out");
+        }
+        return value;
+    }
+
+    private static List<String> names(Invocation invocation, String option) throws UsageException {
+        List<String> names = invocation.values(option).stream()
+                .flatMap(value -> Stream.of(value.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        if (names.contains("")) {
+            throw new UsageException("--" + option + " has an empty name: remove it");
+        }
+        return names;
+    }
+
+    /** Reads the first records of an input, with the settings that the short form gives it. */
+    static Sample sample(
+            GeneratedPipeline.Input input, String argumentName, Invocation invocation, int count, Duration timeout)
+            throws UsageException, IOException {
+        Logs.hideInformation();
+        try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
+                DryRun run = DryRunOptions.open(invocation)) {
+            return run.sample(pipeline.plan().connectors().get(0).config(), count, timeout);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.millrace.cli.command.pipeline;
+
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.ResultCommand;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.starter.Example;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace init}: writes a pipeline to begin with. */
+public final class InitCommand extends ResultCommand {
+
+    @Override
+    public String name() {
+        return "init";
+    }
+
+    @Override
+    public String arguments() {
+        return "[FOLDER]";
+    }
+
+    @Override
+    public String description() {
+        return "Writes a working pipeline with sample data, a job and its test. It overwrites no file. Default: this folder.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options();
+    }
+
+    @Override
+    protected Result run(Invocation invocation) throws UsageException {
+        Path folder =
+                Path.of(invocation.argument().filter(given -> !given.isEmpty()).orElse("."));
+        Path home = Path.of(System.getProperty("millrace.home", ".")).toAbsolutePath();
+        List<String> files = Example.writeTo(folder, home.resolve("config/pipeline.schema.json")).stream()
+                .map(file -> file.normalize().toString())
+                .toList();
+        String argument = ShellText.quote(folder.toString());
+        List<String> lines = new ArrayList<>();
+        files.forEach(file -> lines.add("Wrote " + file));
+        lines.addAll(List.of(
+                "",
+                "Next:",
+                "  millrace test " + argument + "    # tests the job",
+                "  millrace run " + argument + "     # runs the pipeline, and shows the sales by country",
+                "  millrace apply " + argument + "   # deploys it to a running millrace server"));
+        return new Result(Map.of("files", files), lines);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.millrace.cli.command.pipeline;
+
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DeclarationArgument;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.ResultCommand;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.deploy.Finding;
+import dev.millrace.connect.worker.ConnectorCheck;
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.ServerConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace lint}: checks files against the plugins on this machine, without a server. */
+public final class LintCommand extends ResultCommand {
+    /** The JSON form. */
+    record Json(int connectors, long errors, List<Finding> problems) {}
+
+    @Override
+    public String name() {
+        return "lint";
+    }
+
+    @Override
+    public String arguments() {
+        return "PATH";
+    }
+
+    @Override
+    public String description() {
+        return "Checks the names and values of settings without a server." + DeclarationArgument.HELP;
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options()
+                .addOption(DeclarationArgument.setOption())
+                .addOption(Command.valued(
+                        "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
+                .addOption(Command.flag("allow-unknown", "Report an unknown setting as a warning instead of an error."))
+                .addOption(Command.flag(
+                        "deep", "Also run the plugins' own checks, which may open files and connections."));
+    }
+
+    @Override
+    protected Result run(Invocation invocation) throws UsageException {
+        Plan plan;
+        try {
+            plan = Planner.plan(DeclarationArgument.reader(
+                            invocation,
+                            Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
+                    .read(DeclarationArgument.path(invocation)));
+        } catch (PipelineException e) {
+            return result(0, List.of(Finding.ofFileError(String.valueOf(e.getMessage()))));
+        }
+        Declaration declaration = plan.declaration();
+        DeclarationArgument.requireContent(invocation, declaration);
+        Map<String, Map<String, String>> configs = plan.configs();
+        Stream<Finding> settings = ConnectorCheck.lint(worker(invocation), configs, invocation.has("deep")).stream()
+                .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
+        return result(
+                configs.size(),
+                Stream.concat(declaration.errors().stream().map(Finding::ofFileError), settings)
+                        .sorted(Comparator.comparing((Finding finding) -> String.valueOf(finding.file()))
+                                .thenComparing(finding -> Objects.requireNonNullElse(finding.line(), 0)))
+                        .toList());
+    }
+
+    private static WorkerConfig worker(Invocation invocation) throws UsageException {
+        List<String> folders = new ArrayList<>(invocation.values("plugin-path"));
+        for (String folder : folders) {
+            if (!Files.exists(Path.of(folder))) {
+                throw new UsageException("--plugin-path " + folder + ": no such folder");
+            }
+        }
+        folders.removeIf(String::isEmpty);
+        return MillraceServer.workerConfig(
+                ServerConfig.of(
+                        Map.of(ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH, String.join(",", folders)),
+                        Map.of()),
+                "127.0.0.1:0");
+    }
+
+    private static Result result(int connectors, List<Finding> findings) {
+        long errors = findings.stream().filter(Finding::blocks).count();
+        String summary =
+                "connectors: " + connectors + ", errors: " + errors + ", warnings: " + (findings.size() - errors);
+        return new Result(
+                new Json(connectors, errors, findings),
+                Stream.concat(findings.stream().map(Finding::text), Stream.of(summary))
+                        .toList(),
+                errors == 0 ? 0 : 1);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.millrace.cli.command.pipeline;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.command.BrokerOptions;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.ErrorLine;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.run.PipelineRun;
+import dev.millrace.cli.run.RunOptions;
+import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.server.TerminalText;
+import dev.millrace.server.UserError;
+import dev.millrace.server.logging.StopHook;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.OptionGroup;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace run}: runs a pipeline. */
+public final class RunCommand implements Command {
+
+    private static final long SUMMARY_WAIT_S = 5;
+
+    @Override
+    public String name() {
+        return "run";
+    }
+
+    @Override
+    public String arguments() {
+        return "PIPELINE";
+    }
+
+    @Override
+    public String description() {
+        return "Runs a whole pipeline: topics, connectors and jobs, on a broker inside this process or on a cluster. PIPELINE is"
+                + " a pipeline file, or a folder that holds a pipeline.yaml.";
+    }
+
+    @Override
+    public Options options() {
+        return new Options()
+                .addOption(Command.valued(
+                        "set",
+                        "VARIABLE=VALUE",
+                        "The value of one of the pipeline's variables. May be given several times."))
+                .addOption(Command.valued(
+                        "bootstrap-servers",
+                        "HOST:PORT,...",
+                        "Run on this cluster, Millrace or Apache Kafka, instead of a broker inside this process."))
+                .addOption(BrokerOptions.commandConfig())
+                .addOptionGroup(new OptionGroup()
+                        .addOption(Option.builder()
+                                .longOpt("until-done")
+                                .desc("End once the input is through. Default: what the pipeline says.")
+                                .get())
+                        .addOption(Option.builder()
+                                .longOpt("no-until-done")
+                                .desc("Never end by itself.")
+                                .get()))
+                .addOption(
+                        Command.valued(
+                                "data",
+                                "FOLDER",
+                                "Where the run keeps its data. Default: a folder under ./data for this pipeline and these settings."))
+                .addOption(Option.builder()
+                        .longOpt("fresh")
+                        .desc("Remove the data folder of an earlier run first.")
+                        .get())
+                .addOption(Command.valued(
+                        "override",
+                        "KEY=VALUE",
+                        "A setting of the server or, behind connect., of the Connect worker that this run starts. May be given"
+                                + " several times."))
+                .addOption(
+                        Command.valued(
+                                "only",
+                                "NAME[,NAME...]",
+                                "Run only these connectors and jobs here; the others run elsewhere. May be given several times."))
+                .addOption(
+                        Command.valued("output", "FORMAT", "text or json: how the summary is printed. Default: text."));
+    }
+
+    @Override
+    public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
+        return run(options(invocation), invocation);
+    }
+
+    /** Runs a pipeline, prints its summary, and returns the exit status. */
+    static int run(RunOptions options, Invocation invocation)
+            throws UsageException, InterruptedException, JsonProcessingException {
+        boolean json = invocation.wantsJson();
+        var printed = new CompletableFuture<Void>();
+        try (var run = new PipelineRun(
+                options,
+                json ? invocation.err() : invocation.out(),
+                !json && Boolean.getBoolean("millrace.terminal"))) {
+            StopHook.add(() -> {
+                run.stop();
+                // The process ends with its last hook.
+                printed.completeOnTimeout(null, SUMMARY_WAIT_S, TimeUnit.SECONDS)
+                        .join();
+            });
+            RunReport report = run.run();
+            print(report, json, invocation);
+            return report.failed() ? 1 : 0;
+        } finally {
+            printed.complete(null);
+        }
+    }
+
+    private static void print(RunReport report, boolean json, Invocation invocation) throws JsonProcessingException {
+        PrintWriter out = invocation.out();
+        if (json) {
+            // JSON leaves some control characters unescaped. Their escapes are valid JSON too.
+            out.println(TerminalText.line(new ObjectMapper().writeValueAsString(report)));
+        } else {
+            report.lines().forEach(out::println);
+        }
+        out.flush();
+        report.errors().forEach(error -> ErrorLine.print(invocation.err(), new UserError(error)));
+    }
+
+    private static RunOptions options(Invocation invocation) throws UsageException {
+        String pipeline = invocation
+                .argument()
+                .orElseThrow(() -> new UsageException("no PIPELINE given: name its file, or its folder"));
+        Boolean untilDone =
+                invocation.has("until-done") ? Boolean.TRUE : invocation.has("no-until-done") ? false : null;
+        Set<String> only = new LinkedHashSet<>();
+        invocation.values("only").forEach(names -> only.addAll(List.of(names.split(","))));
+        return new RunOptions(
+                Path.of(pipeline),
+                invocation.assignments("set"),
+                BrokerOptions.access(invocation).orElse(null),
+                untilDone,
+                invocation.value("data").map(Path::of).orElse(null),
+                invocation.has("fresh"),
+                invocation.values("override"),
+                only);
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands of {@code millrace plugin}. */
+package dev.millrace.cli.command.plugin;

@@ -1,0 +1,98 @@
+package dev.millrace.cli.command.server;
+
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.server.UserError;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.Role;
+import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.logging.StopHook;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.commons.cli.Options;
+import org.jspecify.annotations.Nullable;
+
+/** {@code millrace server}: runs a server in the foreground until SIGTERM. */
+public final class ServerCommand implements Command {
+
+    /** Time to close the remaining parts in order when the disk has failed. */
+    private static final long ABANDON_MS = 2_000;
+
+    @Override
+    public String name() {
+        return "server";
+    }
+
+    @Override
+    public String arguments() {
+        return "[FILE]";
+    }
+
+    @Override
+    public String description() {
+        return "Runs a node in the foreground: broker, Connect worker and HTTP, until SIGTERM. FILE has its properties; Apache"
+                + " Kafka's server.properties works as it is. Without one: a single node on 127.0.0.1:9092 with its data under"
+                + " ./data.";
+    }
+
+    @Override
+    public Options options() {
+        return new Options()
+                .addOption(Command.valued(
+                        "override", "KEY=VALUE", "A setting that goes before the file. May be given several times."));
+    }
+
+    @Override
+    public int execute(Invocation invocation) throws UsageException, InterruptedException {
+        Path file = invocation.argument().map(Path::of).orElse(null);
+        ServerConfig settings = ServerConfig.load(file, invocation.values("override"));
+        for (String key : settings.workerKeysWithoutPrefix()) {
+            invocation.progress("warning: " + key + " is ignored: write " + ServerConfig.CONNECT_PREFIX + key);
+        }
+        var stop = new ServerStop();
+        var closed = new CountDownLatch(1);
+        var failure = new AtomicReference<@Nullable String>();
+        StopHook hook = StopHook.add(() -> {
+            stop.stop();
+            closed.countDown();
+        });
+        MillraceServer server = stop.start(settings).orElse(null);
+        if (server == null) {
+            return 0;
+        }
+        invocation.out().println(readyLine(server, settings));
+        invocation.out().flush();
+        server.failure().thenAccept(reason -> {
+            failure.set(reason);
+            closed.countDown();
+        });
+        closed.await();
+        String reason = failure.get();
+        if (reason == null) {
+            return 0;
+        }
+        hook.remove();
+        server.abandon(ABANDON_MS);
+        throw new UserError(reason);
+    }
+
+    private static String readyLine(MillraceServer server, ServerConfig settings) {
+        boolean controllerOnly = settings.roles().equals(Set.of(Role.CONTROLLER));
+        return "millrace ready: " + (controllerOnly ? "controller " : "bootstrap ") + server.bootstrapServers()
+                + server.httpAddress().map(address -> ", http " + address).orElse("")
+                + server.schemasAddress().map(address -> ", schemas " + address).orElse("")
+                + sinceLaunch();
+    }
+
+    /** Uses the launcher's clock, since asking the JVM for its start time loads its management classes. */
+    private static String sinceLaunch() {
+        Long launchedMs = Long.getLong("millrace.launched.ms");
+        return launchedMs == null
+                ? ""
+                : String.format(Locale.ROOT, " (%.2f s)", (System.currentTimeMillis() - launchedMs) / 1000.0);
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands that start a server, and that train its class archive. */
+package dev.millrace.cli.command.server;

@@ -1,0 +1,197 @@
+package dev.millrace.cli.main;
+
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.ErrorLine;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.server.WarmUpCommand;
+import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.server.TerminalText;
+import dev.millrace.server.logging.Logs;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.cli.AlreadySelectedException;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.MissingArgumentException;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import org.apache.commons.cli.UnrecognizedOptionException;
+
+/** Parses the command line and runs the command. Errors become one line and an exit status. */
+public final class Millrace {
+
+    private static final String VERSION = "millrace 0.1.0";
+    private static final String WARM_UP = "warm-up";
+
+    private final List<Command> commands = Commands.all();
+    private final PrintWriter out;
+    private final PrintWriter err;
+
+    public Millrace(PrintWriter out, PrintWriter err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Returns a command line that prints to standard output and standard error. */
+    public static Millrace ofProcess() {
+        return new Millrace(
+                new PrintWriter(System.out, true, Charset.defaultCharset()),
+                new PrintWriter(System.err, true, Charset.defaultCharset()));
+    }
+
+    /**
+     * Runs a command to its end. Classes that plugins and jobs lack cause an Error, which is reported like an exception.
+     *
+     * @return the exit status: 0, 1 for a failed command, 2 for wrong arguments
+     */
+    public int execute(String... arguments) {
+        Logs.toStandardError();
+        try {
+            return dispatch(joinName(arguments));
+        } catch (Exception | Error e) {
+            ErrorLine.print(err, e);
+            return 1;
+        } finally {
+            out.flush();
+        }
+    }
+
+    /** Makes one argument of a command's name that has two words. */
+    private String[] joinName(String... arguments) {
+        if (arguments.length < 2 || group(arguments[0]).isEmpty() || arguments[1].startsWith("-")) {
+            return arguments;
+        }
+        String[] joined = Arrays.copyOfRange(arguments, 1, arguments.length);
+        joined[0] = arguments[0] + " " + arguments[1];
+        return joined;
+    }
+
+    private int dispatch(String... arguments) throws Exception {
+        String first = arguments.length == 0 ? "" : arguments[0];
+        String[] rest = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
+        String asked = "millrace";
+        try {
+            return switch (first) {
+                case "" -> throw new UsageException("no command given");
+                case "-h", "--help" -> {
+                    new Help(out).printOverview(commands);
+                    yield 0;
+                }
+                case "-V", "--version" -> {
+                    out.println(VERSION);
+                    yield 0;
+                }
+                case "help" -> {
+                    help(joinName(rest));
+                    yield 0;
+                }
+                case WARM_UP -> execute(new WarmUpCommand(), rest);
+                default -> {
+                    if (!group(first).isEmpty()) {
+                        yield helpForGroup(first, List.of(rest));
+                    }
+                    Command command = command(first);
+                    asked = "millrace " + first;
+                    yield execute(command, rest);
+                }
+            };
+        } catch (UsageException e) {
+            err.println("millrace: " + TerminalText.line(String.valueOf(e.getMessage())));
+            err.println("Try '" + asked + " --help'.");
+            err.flush();
+            return 2;
+        }
+    }
+
+    private int execute(Command command, String... arguments) throws Exception {
+        CommandLine line = parse(command, arguments);
+        if (line.hasOption("help")) {
+            new Help(out).print(command);
+            return 0;
+        }
+        if (line.hasOption("version")) {
+            out.println(VERSION);
+            return 0;
+        }
+        return command.execute(new Invocation(line, out, err));
+    }
+
+    /** Returns the commands whose name has two words and starts with this one. */
+    private List<Command> group(String word) {
+        return commands.stream()
+                .filter(command -> command.name().startsWith(word + " "))
+                .toList();
+    }
+
+    private int helpForGroup(String word, List<String> arguments) throws UsageException {
+        if (!arguments.contains("--help") && !arguments.contains("-h")) {
+            String names = group(word).stream()
+                    .map(command -> command.name().substring(word.length() + 1))
+                    .collect(Collectors.joining(", "));
+            throw new UsageException(
+                    word + " lacks its command: expected " + names.replaceFirst(", ([^,]*)$", " or $1"));
+        }
+        help(word);
+        return 0;
+    }
+
+    private void help(String... names) throws UsageException {
+        if (names.length == 0) {
+            new Help(out).printOverview(commands);
+        } else if (!group(names[0]).isEmpty()) {
+            new Help(out).printOverview(group(names[0]));
+        } else {
+            new Help(out).print(command(names[0]));
+        }
+    }
+
+    private Command command(String name) throws UsageException {
+        for (Command command : commands) {
+            if (command.name().equals(name)) {
+                return command;
+            }
+        }
+        List<String> names = commands.stream()
+                .map(Command::name)
+                .flatMap(known -> Stream.of(known, known.split(" ", 2)[0]))
+                .toList();
+        throw new UsageException((name.startsWith("-") ? "no option " : "no command ") + name + meant("", name, names));
+    }
+
+    private static CommandLine parse(Command command, String... arguments) throws UsageException {
+        Options options = Help.withHelp(command.options());
+        try {
+            return DefaultParser.builder()
+                    .setAllowPartialMatching(false)
+                    .setStripLeadingAndTrailingQuotes(false)
+                    .get()
+                    .parse(options, arguments);
+        } catch (UnrecognizedOptionException e) {
+            String option = e.getOption().split("=", 2)[0];
+            List<String> names =
+                    options.getOptions().stream().map(Option::getLongOpt).toList();
+            throw new UsageException("no option " + option + meant("--", option.replaceFirst("^-+", ""), names));
+        } catch (MissingArgumentException e) {
+            throw new UsageException("--" + e.getOption().getLongOpt() + " lacks its "
+                    + e.getOption().getArgName());
+        } catch (AlreadySelectedException e) {
+            throw new UsageException("--" + e.getOption().getLongOpt() + " and --"
+                    + e.getOptionGroup().getSelected() + " exclude each other");
+        } catch (ParseException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String meant(String prefix, String name, Collection<String> known) {
+        return NearestName.of(name, known)
+                .map(nearest -> "; did you mean " + prefix + nearest + "?")
+                .orElse("");
+    }
+}
