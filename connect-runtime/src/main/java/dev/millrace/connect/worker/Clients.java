@@ -125,8 +125,9 @@ public final class Clients {
     }
 
     /** Creates a producer for the config topic, with the transactional id of Kafka Connect's leader. */
-    Producer<byte[], byte[]> configProducer() {
+    Producer<byte[], byte[]> configProducer(Map<String, Object> defaults) {
         Map<String, Object> settings = storageProducerSettings();
+        defaults.forEach(settings::putIfAbsent);
         settings.put(ProducerConfig.CLIENT_ID_CONFIG, config.groupId() + "-configs");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "connect-cluster-" + config.groupId());

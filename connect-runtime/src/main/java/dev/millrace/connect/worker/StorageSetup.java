@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.OffsetStore;
+import dev.millrace.connect.worker.storage.OptionalTransactions;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,18 +67,21 @@ final class StorageSetup {
             log.close();
             throw e;
         }
-        // As in Kafka Connect, a worker without exactly-once needs no transactions of the cluster.
-        boolean transactional =
-                config.group().enabled() && config.exactlyOnceSource() != WorkerConfig.ExactlyOnceSource.DISABLED;
-        return new WorkerStorage(
-                log,
-                plan,
-                offsets,
-                statuses,
-                activities,
-                transactional
-                        ? new TransactionalConfigWriter(log, configTopic, clients::configProducer)
-                        : ConfigWriter.direct(log, configTopic));
+        return new WorkerStorage(log, plan, offsets, statuses, activities, configWriter(config, clients, log));
+    }
+
+    private static ConfigWriter configWriter(WorkerConfig config, Clients clients, StorageLog log) {
+        String topic = config.configTopic().name();
+        if (!config.group().enabled()) {
+            return ConfigWriter.direct(log, topic);
+        }
+        if (config.exactlyOnceSource() != WorkerConfig.ExactlyOnceSource.DISABLED) {
+            return new TransactionalConfigWriter(log, topic, () -> clients.configProducer(Map.of()));
+        }
+        int timeoutMs = Math.toIntExact(OptionalTransactions.TIMEOUT.toMillis());
+        Map<String, Object> limits = Map.of(
+                ProducerConfig.MAX_BLOCK_MS_CONFIG, timeoutMs, ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, timeoutMs);
+        return new OptionalTransactions(log, topic, () -> clients.configProducer(limits));
     }
 
     /** ACLs that were made for Kafka Connect don't cover this topic. */

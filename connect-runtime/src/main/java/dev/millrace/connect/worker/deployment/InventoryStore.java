@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.history.Inventory;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ final class InventoryStore implements AutoCloseable {
     private final Map<String, byte @Nullable []> changes = new LinkedHashMap<>();
 
     private @Nullable History history;
+    private @Nullable ConfigWriter writer;
 
     /** @param withHistory false for a history that is empty, and drops its changes */
     InventoryStore(ConnectWorker worker, boolean withHistory) {
@@ -59,7 +61,14 @@ final class InventoryStore implements AutoCloseable {
 
     /** Returns whether {@link #update} is all or nothing, and excludes the updates of other workers. */
     boolean isAtomic() {
-        return worker.worker().storage().configWriter().isAtomic();
+        return writer().isAtomic();
+    }
+
+    private ConfigWriter writer() {
+        if (writer == null) {
+            writer = worker.worker().storage().configWriter().forRollout();
+        }
+        return writer;
     }
 
     /**
@@ -73,7 +82,7 @@ final class InventoryStore implements AutoCloseable {
             topic.ensure();
         }
         changes.clear();
-        storage.plan().executeAll(storage.configWriter(), () -> {
+        storage.plan().executeAll(writer(), () -> {
             Map<String, byte[]> records = readHistory();
             if (containsChanges(records)) {
                 return PlanStore.Batch.EMPTY;

@@ -22,6 +22,14 @@ public interface ConfigWriter {
         return false;
     }
 
+    /** Returns the writer for the next rollout, which is atomic if the cluster allows it. Any thread. */
+    default ConfigWriter forRollout() {
+        return this;
+    }
+
+    /** Releases the writer's own clients. Any thread. */
+    default void close() {}
+
     /** Returns a writer without transactions. Of two workers that write at once, the later one wins. */
     static ConfigWriter direct(StorageLog log, String topic) {
         return decide -> {

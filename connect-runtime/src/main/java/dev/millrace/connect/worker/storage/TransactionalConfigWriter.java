@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Lets any worker write to the config topic, one at a time. All use the same transactional id, so a new producer fences the previous one. A
  * commit therefore proves that no other worker has written since this one has read the topic.
  */
-public final class TransactionalConfigWriter implements ConfigWriter, AutoCloseable {
+public final class TransactionalConfigWriter implements ConfigWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionalConfigWriter.class);
     private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(20, 2, 2_000, 0.9);
 
@@ -137,7 +137,6 @@ public final class TransactionalConfigWriter implements ConfigWriter, AutoClosea
         }
     }
 
-    /** Any thread. */
     @Override
     public void close() {
         closed = true;

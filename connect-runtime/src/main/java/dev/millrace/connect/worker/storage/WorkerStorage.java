@@ -24,9 +24,7 @@ public record WorkerStorage(
 
     @Override
     public void close() {
-        if (configWriter instanceof TransactionalConfigWriter transactional) {
-            transactional.close();
-        }
+        configWriter.close();
         log.close();
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs rollouts on two workers and a real broker. Each test has its own deployment. */
+/** Runs rollouts on a real broker and two workers, of which only the second has exactly-once. Each test has its own deployment. */
 @Tag("long")
 class DeploymentsTest {
     private static final int ROUNDS = 8;
@@ -59,22 +59,29 @@ class DeploymentsTest {
                 "offsets.topic.num.partitions", "1",
                 "transaction.state.log.num.partitions", "1")));
         firstWorker = worker("pair", 1, Map.of("interceptor.classes", PausingInterceptor.class.getName()));
-        secondWorker = worker("pair", 2, Map.of());
+        secondWorker = worker("pair", 2, Map.of("exactly.once.source.support", "enabled"));
         first = new Deployments(firstWorker, InstantSource.system());
         second = new Deployments(secondWorker, InstantSource.system());
     }
 
     private static ConnectWorker worker(String group, int port, Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(Map.of(
-                "bootstrap.servers", broker.bootstrapServers(),
-                "group.id", group,
-                "config.storage.topic", group + "-configs",
-                "rest.advertised.port", Integer.toString(port),
-                "plugin.discovery", "service_load",
-                "exactly.once.source.support", "enabled",
-                "offset.storage.partitions", "1",
-                "status.storage.partitions", "1",
-                "heartbeat.interval.ms", "100"));
+                "bootstrap.servers",
+                broker.bootstrapServers(),
+                "group.id",
+                group,
+                "config.storage.topic",
+                group + "-configs",
+                "rest.advertised.port",
+                Integer.toString(port),
+                "plugin.discovery",
+                "service_load",
+                "offset.storage.partitions",
+                "1",
+                "status.storage.partitions",
+                "1",
+                "heartbeat.interval.ms",
+                "100"));
         settings.put("max.request.size", Integer.toString(REQUEST_BYTES_MAX));
         settings.putAll(more);
         var worker = new ConnectWorker(WorkerConfig.of(settings));
