@@ -54,6 +54,12 @@ public final class CsvSinkConfig {
         if (writesByteOrderMark() && !format.charset().name().startsWith("UTF-")) {
             throw new SettingException(Settings.BYTE_ORDER_MARK, "only Unicode has one: set csv.file.charset=UTF-8");
         }
+        if (fileName.dependsOnRecord()
+                && !settings.getList(Settings.TABLE_TOPICS).isEmpty()) {
+            throw new SettingException(
+                    Settings.FILE_NAME,
+                    "a topic in table.topics has one file: remove {{timestamp}} and {{field}}, or empty table.topics");
+        }
         if (nullValues() == NullValues.WRITE && settings.getList(Settings.PARTS).equals(List.of("value"))) {
             throw new SettingException(
                     Settings.NULL_VALUES, "write needs more than the value in format.output.fields, such as key,value");
@@ -218,6 +224,10 @@ public final class CsvSinkConfig {
     /** Returns whether a file may give way to that of a new topic. */
     boolean replaces(Path file) {
         return settings.getBoolean(Settings.REPLACE) && fileName.isPlain(file.toString());
+    }
+
+    boolean isTable(String topic) {
+        return settings.getList(Settings.TABLE_TOPICS).contains(topic);
     }
 
     boolean compresses() {

@@ -33,7 +33,7 @@ public final class CsvSinkTask extends SinkTask {
     private final LongSupplier clockMs;
     private final FileCreator.Opener opener;
     private final String owner = UUID.randomUUID().toString();
-    private final Map<TopicPartition, PartitionFiles> partitions = new HashMap<>();
+    private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
     private final MemoryLimit memory = new MemoryLimit();
     private @Nullable CsvSinkConfig config;
     private @Nullable RowPrinter printer;
@@ -69,10 +69,12 @@ public final class CsvSinkTask extends SinkTask {
     public void open(Collection<TopicPartition> assigned) {
         CsvSinkConfig started = Objects.requireNonNull(config, "the task is not started");
         RefusedRecords refused = new RefusedRecords(context.errantRecordReporter());
+        RowPrinter rows = Objects.requireNonNull(printer);
         Map<String, String> topicIds = TopicIds.of(assigned, context);
         for (TopicPartition partition : assigned) {
-            PartitionFiles files = new PartitionFiles(
-                    started, partition, owner, refused, Objects.requireNonNull(printer), clockMs, opener);
+            PartitionOutput files = started.isTable(partition.topic())
+                    ? new TableFile(started, partition, owner, refused, rows, clockMs, opener)
+                    : new PartitionFiles(started, partition, owner, refused, rows, clockMs, opener);
             long readFrom;
             try {
                 readFrom = files.open(topicIds.get(partition.topic()));
@@ -95,7 +97,7 @@ public final class CsvSinkTask extends SinkTask {
                 memory.onTaken(files(record).add(record));
             }
             long waitMs = Long.MAX_VALUE;
-            for (PartitionFiles files : partitions.values()) {
+            for (PartitionOutput files : partitions.values()) {
                 waitMs = Math.min(waitMs, files.finishDue());
             }
             if (waitMs < Long.MAX_VALUE) {
@@ -107,7 +109,7 @@ public final class CsvSinkTask extends SinkTask {
         }
     }
 
-    private PartitionFiles files(SinkRecord record) {
+    private PartitionOutput files(SinkRecord record) {
         TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
         return Objects.requireNonNull(partitions.get(partition), "a record of a partition that is not open");
     }
@@ -120,7 +122,7 @@ public final class CsvSinkTask extends SinkTask {
     @Override
     public void flush(Map<TopicPartition, OffsetAndMetadata> delivered) {
         try {
-            for (PartitionFiles files : partitions.values()) {
+            for (PartitionOutput files : partitions.values()) {
                 files.finishOpen();
             }
         } catch (IOException e) {
@@ -132,7 +134,7 @@ public final class CsvSinkTask extends SinkTask {
     public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
         delivered.forEach((partition, offset) -> {
-            PartitionFiles files = partitions.get(partition);
+            PartitionOutput files = partitions.get(partition);
             if (files != null) {
                 pass(files, offset.offset());
                 long safe = files.committable(offset.offset());
@@ -142,7 +144,7 @@ public final class CsvSinkTask extends SinkTask {
         return committable;
     }
 
-    private static void pass(PartitionFiles files, long delivered) {
+    private static void pass(PartitionOutput files, long delivered) {
         try {
             files.passRecordsWithoutRow(delivered);
         } catch (IOException e) {
@@ -153,7 +155,7 @@ public final class CsvSinkTask extends SinkTask {
     @Override
     public void close(Collection<TopicPartition> revoked) {
         for (TopicPartition partition : revoked) {
-            PartitionFiles files = partitions.remove(partition);
+            PartitionOutput files = partitions.remove(partition);
             if (files != null) {
                 files.close();
             }

@@ -47,7 +47,7 @@ final class FileCreator {
      */
     OutputFile create(SinkRecord first, Columns columns, Manifest last, long nowMs)
             throws IOException, RecordException {
-        byte[] header = config.hasHeader() ? printer.header(columns) : new byte[0];
+        byte[] header = header(columns);
         // The first file of all must have the plain name, so that a stranger's file is not taken for it.
         Path target = config.fileName()
                 .plainName(first)
@@ -55,11 +55,21 @@ final class FileCreator {
                 .filter(plain ->
                         last.next() == 0 || !Files.exists(config.output().resolve(plain)))
                 .orElse(target(config.fileName().name(first)));
+        manifests.requireFree(target);
+        return create(target, header, columns.count(), last, nowMs);
+    }
+
+    byte[] header(Columns columns) throws RecordException {
+        return config.hasHeader() ? printer.header(columns) : new byte[0];
+    }
+
+    /** Creates the file that gets a name when it is finished. */
+    OutputFile create(Path target, byte[] header, int columnCount, Manifest last, long nowMs) throws IOException {
         Path absolute = config.output().resolve(target).normalize();
         if (!absolute.startsWith(config.output())) {
             throw new ConnectException(absolute + " is not in " + config.output() + "; see file.name.template");
         }
-        manifests.requireFree(target);
+        manifests.requireOwn(target, last);
         Path folder = absolute.resolveSibling("");
         Folders.create(folder);
         if (foldersInUse.add(folder)) {
@@ -67,7 +77,7 @@ final class FileCreator {
         }
         Manifest.Move move = manifests.newMove(target);
         FileChannel channel = opener.open(config.output().resolve(move.temporary()));
-        OutputFile file = new OutputFile(move, columns.count(), nowMs, channel, config.compresses());
+        OutputFile file = new OutputFile(move, columnCount, nowMs, channel, config.compresses());
         if (config.writesByteOrderMark()) {
             file.writeHeader(BYTE_ORDER_MARK.getBytes(config.rowFormat().charset()));
         }
@@ -75,7 +85,7 @@ final class FileCreator {
         return file;
     }
 
-    private Path target(String name) {
+    Path target(String name) {
         return Path.of(config.compresses() && !name.endsWith(".gz") ? name + ".gz" : name);
     }
 

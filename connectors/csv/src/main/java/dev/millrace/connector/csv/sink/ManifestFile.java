@@ -115,7 +115,7 @@ final class ManifestFile {
             if (!stored.equals(next)) {
                 requireUnchanged(stored, last);
                 for (Manifest.Move move : next.moves()) {
-                    requireFree(move.target());
+                    requireOwn(move.target(), last);
                     requirePresent(move.temporary());
                 }
                 write(next);
@@ -149,7 +149,14 @@ final class ManifestFile {
         });
     }
 
-    /** @throws ConnectException when the file exists: finished files are never replaced */
+    /** @throws ConnectException when the file exists, unless it was finished last and gets a new version */
+    void requireOwn(Path target, Manifest last) {
+        if (last.moves().stream().noneMatch(move -> move.target().equals(target))) {
+            requireFree(target);
+        }
+    }
+
+    /** @throws ConnectException when the file exists */
     void requireFree(Path target) {
         if (Files.exists(output.resolve(target))) {
             throw new ConnectException(output.resolve(target)

@@ -21,17 +21,17 @@ final class MemoryLimit {
     }
 
     /** Releases memory if that is due. Can be repeated after a failure. */
-    void enforce(Collection<PartitionFiles> partitions) throws IOException {
+    void enforce(Collection<PartitionOutput> partitions) throws IOException {
         if (takenBytes < STEP_BYTES) {
             return;
         }
         long heldBytes = 0;
-        for (PartitionFiles files : partitions) {
+        for (PartitionOutput files : partitions) {
             files.releaseBuffers();
             heldBytes += files.heldBytes();
         }
         while (heldBytes > HELD_BYTES_MAX) {
-            PartitionFiles largest = Collections.max(partitions, Comparator.comparingLong(PartitionFiles::heldBytes));
+            PartitionOutput largest = Collections.max(partitions, Comparator.comparingLong(PartitionOutput::heldBytes));
             heldBytes -= largest.heldBytes();
             largest.releaseAll();
         }

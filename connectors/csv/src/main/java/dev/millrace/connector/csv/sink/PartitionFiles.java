@@ -21,12 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the records of one topic partition. All of its open files are finished together, so that one offset tells which
+ * Writes a row for each record of a topic partition. All of its open files are finished together, so that one offset tells which
  * records are in finished files.
- *
- * <p>An {@link IOException} leaves a state from which the same call can be repeated: records that were taken before are skipped.
  */
-final class PartitionFiles {
+final class PartitionFiles implements PartitionOutput {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
 
@@ -101,25 +99,14 @@ final class PartitionFiles {
         this.creator = new FileCreator(config, manifests, printer, opener);
     }
 
-    /**
-     * Continues after the finished files.
-     *
-     * @param id of the topic; null if the worker does not tell it
-     * @return the offset to read from, or -1 when nothing has been written
-     */
-    long open(@Nullable String id) throws IOException {
+    /** Continues after the finished files. */
+    @Override
+    public long open(@Nullable String id) throws IOException {
         topicId = id;
         Manifest stored = manifests.read();
         manifest = stored.isOfOtherTopic(id) ? Manifest.EMPTY : stored;
         next = manifest.next();
-        try {
-            claim();
-        } catch (IOException e) {
-            if (!DiskProblem.isFull(e, config.output())) {
-                throw e;
-            }
-            LOG.warn("Disk full, partition taken over later: partition={}", partition);
-        }
+        DiskProblem.unlessFull(this::claim, config.output(), partition);
         return next == 0 ? -1 : manifest.readFrom();
     }
 
@@ -132,8 +119,8 @@ final class PartitionFiles {
         }
     }
 
-    /** Takes a record: writes it, sets it aside, or skips it when it is known. Returns the memory that this has taken. */
-    long add(SinkRecord record) throws IOException {
+    @Override
+    public long add(SinkRecord record) throws IOException {
         claim();
         if (isFinishing) {
             finish();
@@ -224,8 +211,8 @@ final class PartitionFiles {
         return created;
     }
 
-    /** Finishes the files when the oldest is old enough. Returns the time until then; {@link Long#MAX_VALUE} without files. */
-    long finishDue() throws IOException {
+    @Override
+    public long finishDue() throws IOException {
         if (open.isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -234,7 +221,7 @@ final class PartitionFiles {
             activeNext = next;
             activeMs = nowMs;
         }
-        long remainingMs = limits.remainingMs(open.values().iterator().next(), activeMs, nowMs);
+        long remainingMs = limits.remainingMs(open.values().iterator().next().createdMs(), activeMs, nowMs);
         if (!isFinishing && remainingMs > 0) {
             return remainingMs;
         }
@@ -243,11 +230,13 @@ final class PartitionFiles {
     }
 
     /** Estimates the memory of the open files without their buffers, and of the known columns. */
-    long heldBytes() {
+    @Override
+    public long heldBytes() {
         return (long) open.size() * FILE_BYTES + (long) columns.size() * GROUP_BYTES + columnBytes;
     }
 
-    void releaseBuffers() throws IOException {
+    @Override
+    public void releaseBuffers() throws IOException {
         row.clear();
         for (OutputFile file : open.values()) {
             file.releaseBuffer();
@@ -255,14 +244,15 @@ final class PartitionFiles {
     }
 
     /** Finishes the open files, and forgets their columns. */
-    void releaseAll() throws IOException {
+    @Override
+    public void releaseAll() throws IOException {
         finishOpen();
         columns.clear();
         columnBytes = 0;
     }
 
-    /** Finishes the open files, whatever their age. */
-    void finishOpen() throws IOException {
+    @Override
+    public void finishOpen() throws IOException {
         if (!open.isEmpty()) {
             finish();
         }
@@ -282,17 +272,13 @@ final class PartitionFiles {
         isFinishing = false;
     }
 
-    /**
-     * Returns the offset to commit: that of the first record that is not in a finished file.
-     *
-     * @param delivered the offset after the last record that the task has received
-     */
-    long committable(long delivered) {
+    @Override
+    public long committable(long delivered) {
         return open.isEmpty() ? delivered : firstOpen;
     }
 
-    /** Stores the offset after records without a row, so that they are not read, and set aside, again after a restart. */
-    void passRecordsWithoutRow(long delivered) throws IOException {
+    @Override
+    public void passRecordsWithoutRow(long delivered) throws IOException {
         boolean isFarBehind = delivered - manifest.next() > READ_AGAIN_MAX;
         if (isClaimed && open.isEmpty() && (next > manifest.next() || isFarBehind)) {
             lastTimestamp = delivered > next ? null : lastTimestamp;
@@ -303,8 +289,8 @@ final class PartitionFiles {
         }
     }
 
-    /** Finishes the open files, or gives them up when that fails: their records are then read again. */
-    void close() {
+    @Override
+    public void close() {
         try {
             finishOpen();
         } catch (IOException | ConnectException e) {

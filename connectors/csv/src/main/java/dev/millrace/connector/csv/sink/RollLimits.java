@@ -15,8 +15,8 @@ record RollLimits(long records, long bytes, long ageMs, long idleMs) {
     }
 
     /** Returns the time until a file is finished, 0 or less when it is due. */
-    long remainingMs(OutputFile file, long activeMs, long nowMs) {
-        long untilOldMs = file.createdMs() + ageMs - nowMs;
+    long remainingMs(long createdMs, long activeMs, long nowMs) {
+        long untilOldMs = createdMs + ageMs - nowMs;
         return idleMs == 0 ? untilOldMs : Math.min(untilOldMs, activeMs + idleMs - nowMs);
     }
 }

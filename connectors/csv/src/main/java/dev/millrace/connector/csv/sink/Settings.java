@@ -14,6 +14,7 @@ final class Settings {
     static final String OUTPUT_PATH = "output.path";
     static final String FILE_NAME = "file.name.template";
     static final String REPLACE = "file.replace";
+    static final String TABLE_TOPICS = "table.topics";
     static final String COMPRESSION = "file.compression.type";
     static final String MAX_RECORDS = "file.max.records";
     static final String MAX_BYTES = "file.max.bytes";
@@ -56,6 +57,12 @@ final class Settings {
                     false,
                     Importance.LOW,
                     "Whether the connector deletes its last file when the topic was created again, if that file has the name without {{suffix}}.")
+            .define(
+                    TABLE_TOPICS,
+                    ConfigDef.Type.LIST,
+                    List.of(),
+                    Importance.MEDIUM,
+                    "The topics that are tables: a partition has one file with the last row of each key.")
             .define(
                     COMPRESSION,
                     ConfigDef.Type.STRING,

@@ -179,6 +179,11 @@ public final class FileNameTemplate {
                 : Optional.empty();
     }
 
+    /** Returns the name of a partition's only file, which is the same for all its records. */
+    public String onlyName(SinkRecord record) throws RecordException {
+        return plainName(record).orElse(name(record, 0));
+    }
+
     /** Returns whether this template has made a name without its suffix. */
     public boolean isPlain(String name) {
         return mayOmitSuffix() && !WRITTEN_SUFFIX.matcher(name).find();

@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.sink.row;
 
 import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.KeyColumn;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
 import dev.millrace.connector.values.ValueType;
@@ -33,6 +34,7 @@ public final class RecordColumns {
     }
 
     private final List<Part> parts = new ArrayList<>();
+    private final List<String> partNames;
     private final List<String> valueFields;
     private final boolean flattens;
 
@@ -45,7 +47,55 @@ public final class RecordColumns {
     public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens) {
         this.valueFields = valueFields.stream().distinct().toList();
         this.flattens = flattens;
+        this.partNames = partNames;
         partNames.stream().distinct().forEach(name -> parts.add(part(name)));
+    }
+
+    /**
+     * Returns the columns for the rows of a table: those parts of the key come first that the first row's value does not repeat. Columns
+     * that the settings name stay as they are.
+     */
+    public RecordColumns withKeyOf(SinkRecord first) {
+        if (!partNames.equals(List.of("value")) || !valueFields.isEmpty()) {
+            return this;
+        }
+        Map<String, @Nullable Object> value = fieldsOf(first.value());
+        var columns = new RecordColumns(partNames, valueFields, flattens);
+        if (hasFields(first.key())) {
+            List<String> lacking = fieldsOf(first.key()).keySet().stream()
+                    .filter(name -> !value.containsKey(name))
+                    .toList();
+            columns.parts.add(0, (record, row) -> readNamed(lacking, record.key(), row));
+        } else {
+            String field = KeyColumn.repeatedIn(value, first.key());
+            columns.parts.add(0, field == null ? this::readKey : (record, row) -> requireKeyIn(field, record));
+        }
+        return columns;
+    }
+
+    private static void requireKeyIn(String name, SinkRecord record) throws RecordException {
+        SchemaAndValue field = Fields.find(record.value(), name);
+        if (field == null || !String.valueOf(field.value()).equals(String.valueOf(record.key()))) {
+            throw new RecordException("the key is not in the field '" + name
+                    + "', as that of the first row is; set format.output.fields=key,value");
+        }
+    }
+
+    private static Map<String, @Nullable Object> fieldsOf(@Nullable Object part) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        if (part instanceof Struct struct && hasFields(part)) {
+            struct.schema().fields().forEach(field -> fields.put(field.name(), Fields.value(struct, field)));
+        } else if (part instanceof Map<?, ?> map) {
+            map.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        }
+        return fields;
+    }
+
+    private static void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
+        for (String name : names) {
+            SchemaAndValue field = Fields.find(fields, name);
+            row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
+        }
     }
 
     private Part part(String name) {
@@ -87,10 +137,7 @@ public final class RecordColumns {
     private void readValue(SinkRecord record, Row row) throws RecordException {
         Object value = record.value();
         if (!valueFields.isEmpty()) {
-            for (String name : valueFields) {
-                SchemaAndValue field = Fields.find(value, name);
-                row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
-            }
+            readNamed(valueFields, value, row);
         } else if (hasFields(value)) {
             readFields("", record.valueSchema(), value, row);
         } else if (value != null) {

@@ -101,6 +101,18 @@ public final class RowPrinter {
         return encoded();
     }
 
+    /** Returns a row with further cells for null. */
+    public byte[] padded(byte[] row, int cells) {
+        if (cells == 0) {
+            return row;
+        }
+        String printed = new String(row, format.charset());
+        text.setLength(0);
+        text.append(printed, 0, printed.length() - format.lineEnd().length());
+        text.append((format.separator() + format.nullText()).repeat(cells));
+        return encoded();
+    }
+
     private void separate(int index) {
         if (index > 0) {
             text.append(format.separator());
