@@ -21,4 +21,10 @@ public final class Counters {
     public final LongAdder commits = new LongAdder();
     public final LongAdder restored = new LongAdder();
     public final LongAdder tasksRebuilt = new LongAdder();
+
+    /** The records that tasks have taken from each topic, also those that they can't read. */
+    public final TopicCounts read = new TopicCounts();
+
+    /** The records passed to the producer, for each topic. */
+    public final TopicCounts written = new TopicCounts();
 }

@@ -6,6 +6,7 @@ import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.Watermarks;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -22,6 +23,7 @@ final class InputQueue {
     final TopicPartition partition;
     final InputRule rule;
     private final TaskGraph.Source source;
+    private final LongAdder taken;
     private final ArrayDeque<List<ConsumerRecord<byte[], byte[]>>> batches = new ArrayDeque<>();
     private List<ConsumerRecord<byte[], byte[]>> batch = List.of();
     private int next;
@@ -46,7 +48,12 @@ final class InputQueue {
     private @Nullable Long emptySinceMs;
 
     InputQueue(
-            TopicPartition partition, TaskGraph.Source source, InputRule rule, @Nullable OffsetAndMetadata committed) {
+            TopicPartition partition,
+            TaskGraph.Source source,
+            InputRule rule,
+            @Nullable OffsetAndMetadata committed,
+            LongAdder taken) {
+        this.taken = taken;
         this.rule = rule;
         this.partition = partition;
         this.source = source;
@@ -173,6 +180,7 @@ final class InputQueue {
             batch = batches.remove();
         }
         waiting--;
+        taken.increment();
         ConsumerRecord<byte[], byte[]> record = batch.get(next++);
         if (next == batch.size()) {
             // Processed records must not stay reachable until the partition's next turn.

@@ -72,7 +72,14 @@ public final class StreamTask {
             if (source == null) {
                 throw new IllegalArgumentException("Task " + id + " does not read " + partition);
             }
-            byPartition.put(partition, new InputQueue(partition, source, graph.ruleOf(partition.topic()), offset));
+            byPartition.put(
+                    partition,
+                    new InputQueue(
+                            partition,
+                            source,
+                            graph.ruleOf(partition.topic()),
+                            offset,
+                            counters.read.of(partition.topic())));
         });
         merge = new InputMerge(byPartition.values());
     }

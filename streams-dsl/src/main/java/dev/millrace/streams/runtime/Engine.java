@@ -21,6 +21,7 @@ import dev.millrace.streams.process.TaskBlueprint;
 import dev.millrace.streams.runtime.group.GroupView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,7 @@ public final class Engine {
     final StateSettings stateSettings;
     final StateDirectory state;
     private final Counters counters;
+    private final Set<String> internalTopics = new HashSet<>();
     final Clock clock;
     final BooleanSupplier paused;
 
@@ -87,6 +89,9 @@ public final class Engine {
                                 stateSettings.memoryBytesMax(),
                                 Runtime.getRuntime().maxMemory()));
         this.counters = counters;
+        internalTopics.addAll(topics.repartitionTopics());
+        topics.operators()
+                .forEach(operator -> internalTopics.addAll(operator.changelogs().keySet()));
         this.clock = clock;
     }
 
@@ -136,6 +141,17 @@ public final class Engine {
 
     public GroupView group() {
         return clients.group;
+    }
+
+    /** Returns the records that this instance has taken from the input topics, without the repartition topics and global tables. */
+    public long inputRecords() {
+        return counters.read.sumWithout(internalTopics);
+    }
+
+    /** Returns the records that this instance has sent to the output topics, without the internal topics and dead letters. */
+    public long outputRecords() {
+        long deadLetters = counters.deadLettered.sum(); // First, since a dead letter is counted after it is sent.
+        return counters.written.sumWithout(internalTopics) - deadLetters;
     }
 
     Counters counters() {

@@ -145,6 +145,7 @@ final class ProducerSession implements RecordCollector, Callback {
         }
         sent = true;
         counters.produced.increment();
+        counters.written.of(record.topic()).increment();
     }
 
     @Override

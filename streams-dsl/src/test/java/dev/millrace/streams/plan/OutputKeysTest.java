@@ -1,0 +1,75 @@
+package dev.millrace.streams.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.KTable;
+import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.kstream.TimeWindows;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OutputKeysTest {
+
+    record Order(String id, String customer) {}
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final StreamsBuilder builder = new StreamsBuilder();
+    private final KStream<String, Order> orders = builder.stream("orders", Order.class);
+    private final KStream<String, Order> byCustomer = orders.selectKey((key, order) -> order.customer());
+    private final KTable<String, String> countries = builder.table("countries", String.class, String.class);
+
+    private int outputs;
+
+    private OutputKeys keysOf(KStream<?, ?> stream) {
+        String topic = "out-" + outputs++;
+        stream.to(topic);
+        return OutputKeys.of(topic, builder.build().plan());
+    }
+
+    @Test
+    void the_updates_of_a_table_stay_so_until_a_record_may_become_several() {
+        KStream<String, Long> counts = byCustomer.groupByKey().count().toStream();
+
+        assertThat(keysOf(counts)).isEqualTo(OutputKeys.TABLE);
+        assertThat(keysOf(counts.map(KeyValue::pair).repartition())).isEqualTo(OutputKeys.TABLE);
+        assertThat(keysOf(counts.join(countries, (count, country) -> country))).isEqualTo(OutputKeys.TABLE);
+        assertThat(keysOf(counts.flatMapValues(count -> List.of(count, count)))).isEqualTo(OutputKeys.GIVEN);
+    }
+
+    @Test
+    void windows_are_a_table_only_with_their_own_keys() {
+        var hours = byCustomer
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeAndGrace(HOUR, HOUR))
+                .onLate(late -> assertThat(keysOf(late)).isEqualTo(OutputKeys.PARTITIONING))
+                .count()
+                .toStream();
+
+        assertThat(keysOf(hours.mapValues(count -> count))).isEqualTo(OutputKeys.TABLE);
+        assertThat(keysOf(hours.selectKey((hour, count) -> hour.key()))).isEqualTo(OutputKeys.GIVEN);
+    }
+
+    @Test
+    void a_key_that_is_selected_for_a_join_identifies_no_row() {
+        KStream<String, Order> joined = byCustomer
+                .join(countries, (order, country) -> order)
+                .onUnmatched(unmatched -> assertThat(keysOf(unmatched)).isEqualTo(OutputKeys.PARTITIONING));
+        var soon = JoinWindows.ofTimeDifferenceAndGrace(HOUR, HOUR);
+
+        assertThat(keysOf(joined.filter((key, order) -> true))).isEqualTo(OutputKeys.PARTITIONING);
+        assertThat(keysOf(byCustomer.join(byCustomer, (one, other) -> one, soon)))
+                .isEqualTo(OutputKeys.PARTITIONING);
+        assertThat(keysOf(joined.selectKey((key, order) -> order.id()))).isEqualTo(OutputKeys.GIVEN);
+    }
+
+    @Test
+    void the_keys_of_the_input_and_those_for_the_output_are_given() {
+        assertThat(keysOf(byCustomer)).isEqualTo(OutputKeys.GIVEN);
+        assertThat(keysOf(orders.join(countries, (order, country) -> order))).isEqualTo(OutputKeys.GIVEN);
+    }
+}
