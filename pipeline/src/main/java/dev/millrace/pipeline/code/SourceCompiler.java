@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -105,11 +104,6 @@ final class SourceCompiler {
                 ? Folders.relative(pipelineFolder, input.path())
                         + (error.getLineNumber() > 0 ? ":" + error.getLineNumber() : "")
                 : name;
-        String message = error.getMessage(Locale.ROOT)
-                .lines()
-                .map(part -> part.strip().replaceAll("\\s+", " "))
-                .collect(Collectors.joining("; "));
-        boolean lacksPackage = "compiler.err.doesnt.exist".equals(error.getCode());
-        return place + ": " + message + (lacksPackage ? ": correct the name, or add its jar to classpath:" : "");
+        return place + ": " + CompilerMessage.of(error);
     }
 }

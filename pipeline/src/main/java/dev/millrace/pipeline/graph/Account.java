@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The records of one connector or job in one run.
  *
- * @param written accepted by a topic or a sink's connector; a job's include those of its internal topics
+ * @param written accepted by a topic or a sink's connector
  * @param filtered dropped on purpose: by a transform, or by a job as late, unmatched or invalid
  * @param setAside failed and skipped, with or without a dead letter
  * @param late the filtered records of a job whose windows were closed

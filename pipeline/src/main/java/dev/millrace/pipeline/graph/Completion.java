@@ -52,6 +52,6 @@ public record Completion(long done, long total) {
             }
         }
         // A job does not count by topic.
-        return input.isJob() ? lag - progress.consumed(part.connector()) : lag;
+        return input.isJob() ? lag - progress.processed(part.connector()) : lag;
     }
 }

@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.graph;
 
+import dev.millrace.streams.plan.OutputKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -10,6 +12,7 @@ import java.util.regex.Pattern;
  * @param tables the inputs of tables that its streams look up
  * @param global the inputs of global tables, which its group does not read
  * @param mergedByTime whether several inputs meet in a window, where the records of a slower input would be late
+ * @param outputKeys by output topic
  */
 public record JobTopics(
         Set<String> inputs,
@@ -17,7 +20,19 @@ public record JobTopics(
         Set<String> outputs,
         Set<String> tables,
         Set<String> global,
-        boolean mergedByTime) {
+        boolean mergedByTime,
+        Map<String, OutputKeys> outputKeys) {
+
+    /** Creates the topics of a job whose topology does not show the meaning of its keys. */
+    public JobTopics(
+            Set<String> inputs,
+            List<Pattern> inputPatterns,
+            Set<String> outputs,
+            Set<String> tables,
+            Set<String> global,
+            boolean mergedByTime) {
+        this(inputs, inputPatterns, outputs, tables, global, mergedByTime, Map.of());
+    }
 
     public boolean reads(String topic) {
         return inputs.contains(topic)

@@ -69,9 +69,9 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 .findFirst();
     }
 
-    /** Returns the records that the instances of a job have polled. */
-    public long consumed(String connector) {
-        return ofJob(connector, JobFigures::consumed);
+    /** Returns the records that the instances of a job have taken from its input topics. */
+    public long processed(String connector) {
+        return ofJob(connector, JobFigures::processed);
     }
 
     /** Returns the members that the worker has in the group of a sink or job. */
@@ -105,7 +105,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
         return new Account(
                 graph.name(job),
                 Account.Kind.JOB,
-                ofJob(job, JobFigures::processed),
+                processed(job),
                 ofJob(job, JobFigures::produced),
                 ofJob(job, figures -> figures.dropped().total()),
                 ofJob(job, JobFigures::failed),

@@ -11,12 +11,13 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.UncaughtExceptionHandler;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kafka.KafkaJob;
+import dev.millrace.streams.plan.OutputKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -54,7 +55,7 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                             + " in the job's code: correct class: or classpath:, or build the job",
                     e);
         } catch (IllegalArgumentException | KafkaException | TopologyException | PluginExitError e) {
-            throw new PipelineException(subject + e.getMessage(), e);
+            throw new PipelineException(subject + JobFrames.prefix(e, job.className()) + e.getMessage(), e);
         } catch (LinkageError e) {
             throw new PipelineException(
                     subject + job.className() + " can't be loaded (" + e + "): add what it needs to classpath:", e);
@@ -65,10 +66,7 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                             + "arguments that does not fail (" + cause + ")",
                     cause);
         } catch (RuntimeException e) {
-            StackTraceElement place = Stream.of(e.getStackTrace())
-                    .filter(frame -> frame.getClassName().equals(job.className()))
-                    .findFirst()
-                    .orElseThrow(() -> e);
+            String place = JobFrames.place(e, job.className()).orElseThrow(() -> e);
             throw new PipelineException("job " + job.name() + " failed at " + place + ": " + e, e);
         }
     }
@@ -86,7 +84,9 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                 topology.sinkTopics(),
                 topology.tableTopics(),
                 topology.globalTopics(),
-                application.topics().watermarkPlan().mergesInputs());
+                application.topics().watermarkPlan().mergesInputs(),
+                topology.sinkTopics().stream()
+                        .collect(Collectors.toMap(topic -> topic, topic -> OutputKeys.of(topic, topology.plan()))));
         return new BuiltJob(
                 application,
                 application::close,

@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.job;
 
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.streams.Topology;
+import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.testing.TestRecord;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.util.List;
@@ -33,6 +35,13 @@ final class DslJobDriver implements JobDriver {
     public List<TestRecord<byte[], byte[]>> read(String topic) {
         return driver.createOutputTopic(topic, new ByteArrayDeserializer(), new ByteArrayDeserializer())
                 .readRecordsToList();
+    }
+
+    @Override
+    public JobFigures.Dropped dropped() {
+        Counters counters = driver.counters();
+        return new JobFigures.Dropped(
+                counters.droppedLate.sum(), counters.droppedUnmatched.sum(), counters.droppedInvalid.sum());
     }
 
     @Override

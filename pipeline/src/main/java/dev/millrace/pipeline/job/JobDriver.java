@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.config.KnownKeys;
@@ -43,6 +44,11 @@ public interface JobDriver extends AutoCloseable {
 
     /** Returns the records of an output topic. */
     List<TestRecord<byte[], byte[]>> read(String topic);
+
+    /** Returns the records that the operators have dropped, if the driver counts them. */
+    default JobFigures.Dropped dropped() {
+        return JobFigures.NONE.dropped();
+    }
 
     @Override
     void close();

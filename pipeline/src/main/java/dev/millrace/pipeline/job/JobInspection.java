@@ -5,11 +5,6 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.streams.evolution.StateOutline;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /**
  * The properties of a job's topology.
@@ -19,9 +14,6 @@ import java.util.logging.Logger;
  * @param state the facts that decide which state the job continues
  */
 public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasBackfills, StateOutline state) {
-
-    /** The job's start repeats the lines of these loggers in the worker's log. */
-    private static final List<String> LIBRARIES = List.of("org.apache.kafka.streams", "dev.millrace.streams.kafka");
 
     /**
      * Builds a job's topology and checks its settings, without brokers.
@@ -33,18 +25,12 @@ public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasB
             throw new PipelineException("job " + job.name() + ": no topic can be called '" + job.applicationId()
                     + "': choose at most 200 letters from a to z, digits, '.', '_' and '-'");
         }
-        Map<Logger, Level> levels = new HashMap<>();
-        for (String library : LIBRARIES) {
-            Logger logger = Logger.getLogger(library);
-            levels.put(logger, logger.getLevel());
-            logger.setLevel(Level.OFF);
-        }
-        try (ContextClassLoader ignored = ContextClassLoader.use(classes)) {
+        // The job's start repeats the lines of these loggers in the worker's log.
+        try (var silent = new SilentLoggers("org.apache.kafka.streams", "dev.millrace.streams.kafka");
+                ContextClassLoader ignored = ContextClassLoader.use(classes)) {
             BuiltJob built = BuiltJob.of(job, classes, JobEnvironment.NOWHERE);
             built.close().accept(Duration.ZERO);
             return built.inspection();
-        } finally {
-            levels.forEach(Logger::setLevel);
         }
     }
 }

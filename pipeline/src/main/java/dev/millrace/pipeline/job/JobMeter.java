@@ -5,9 +5,11 @@ import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
+import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.StreamThread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +27,13 @@ final class JobMeter {
         List<StreamThread> threads = application.threads();
         Set<String> missing = application.missingInputTopics();
         Phase phase = phase(metrics, missing);
+        Optional<Engine> engine = application.engine();
         return new JobFigures(
                 phase,
                 List.copyOf(missing),
-                metrics.consumed(),
+                engine.map(Engine::inputRecords).orElse(0L),
+                engine.map(Engine::outputRecords).orElse(0L),
                 metrics.processed(),
-                metrics.produced(),
                 new JobFigures.Dropped(metrics.droppedLate(), metrics.droppedUnmatched(), metrics.droppedInvalid()),
                 metrics.failed(),
                 phase == Phase.PROCESSING ? lag(threads) : null,

@@ -31,6 +31,7 @@ public final class JobTask extends AbstractJobTask {
 
     private @Nullable JobTaskContext context;
     private @Nullable URLClassLoader classes;
+    private String className = "";
     private boolean paused;
     private boolean finite;
     private @Nullable CompletableFuture<Void> endOfInput;
@@ -48,6 +49,7 @@ public final class JobTask extends AbstractJobTask {
     public void start(Map<String, String> taskConfig) {
         JobTaskContext worker = requireNonNull(context);
         JobConfig config = JobConfig.of(taskConfig);
+        className = config.className();
         var environment = new JobEnvironment(
                 worker.bootstrapServers(), worker::clientSettings, worker.schemaRegistryUrl(), worker.stateDir());
         classes = JobClassLoader.of(worker.code());
@@ -113,7 +115,9 @@ public final class JobTask extends AbstractJobTask {
         Throwable failure = application().failure();
         if (failure != null) {
             boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
-            throw new ConnectException(explainsItself ? failure.getMessage() : failure.toString(), failure);
+            throw new ConnectException(
+                    JobFrames.prefix(failure, className) + (explainsItself ? failure.getMessage() : failure.toString()),
+                    failure);
         }
         if (ended) {
             throw new ConnectException("The job's threads have ended: see the worker's log for the cause");

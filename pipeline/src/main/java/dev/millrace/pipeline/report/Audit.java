@@ -68,7 +68,7 @@ public record Audit(Progress progress) {
         for (Subscriber part : counted) {
             String connector = progress.graph().connector(part);
             if (part.isJob()) {
-                books.checkJob(part, progress.consumed(connector)).ifPresent(findings::add);
+                books.checkJob(part, progress.processed(connector)).ifPresent(findings::add);
             } else {
                 progress.connector(connector).ifPresent(sink -> findings.addAll(books.checkSink(part, sink.counts())));
             }

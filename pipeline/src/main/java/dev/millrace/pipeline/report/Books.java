@@ -72,7 +72,7 @@ final class Books {
     /**
      * Checks a job whose instances all run in this process.
      *
-     * @param consumed the records of all its topics
+     * @param consumed the records of all its input topics
      */
     Optional<Finding> checkJob(Subscriber job, long consumed) {
         Map<String, Long> inputs = new TreeMap<>(writtenByTopic);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a run.
@@ -66,7 +67,7 @@ public record RunReport(
                 .collect(Collectors.toMap(Account::name, figure::applyAsLong, Long::sum, TreeMap::new));
     }
 
-    public RunReport with(List<String> newLines) {
+    public RunReport with(List<String> newLines, List<String> moreErrors) {
         return new RunReport(
                 pipeline,
                 through,
@@ -75,7 +76,7 @@ public record RunReport(
                 parts,
                 setAside,
                 reasons,
-                errors,
+                Stream.concat(errors.stream(), moreErrors.stream()).toList(),
                 data,
                 bootstrapServers,
                 newLines);

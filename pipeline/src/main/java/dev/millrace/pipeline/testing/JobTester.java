@@ -13,6 +13,8 @@ import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobDriver;
+import dev.millrace.pipeline.job.JobFrames;
+import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.PlannedJob;
 import java.io.IOException;
@@ -21,11 +23,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Runs one test of a job, with empty state and a schema registry of its own in memory. */
@@ -46,13 +46,18 @@ final class JobTester {
         PlannedJob planned = requireNonNull(plan.jobs().get(test.job()));
         JobConfig job = planned.config();
         try (URLClassLoader classes = planned.code().loader();
-                ContextClassLoader ignored = ContextClassLoader.use(classes)) {
+                ContextClassLoader ignored = ContextClassLoader.use(classes);
+                var silent = new SilentLoggers("dev.millrace.streams.process.DropReport")) {
             List<ProducerRecord<byte[], byte[]>> input = encode(test);
             try (JobDriver driver = JobDriver.open(job, classes, registryUrl)) {
                 List<String> differences = new ArrayList<>(process(test, input, driver, job.className()));
                 if (differences.isEmpty()) {
                     differences.addAll(
                             compare(test, driver, planned.inspection().topics().outputs()));
+                }
+                if (!differences.isEmpty() && driver.dropped().total() > 0) {
+                    differences.add(
+                            "the job dropped records: " + driver.dropped().byReason());
                 }
                 return new TestResult(test.name(), test.where(), differences, List.of());
             }
@@ -86,19 +91,12 @@ final class JobTester {
             String reason = RecordStages.reason(e);
             return expected != null && reason.contains(expected)
                     ? List.of()
-                    : List.of("the job failed" + placeIn(className, e) + " with " + step + ": " + reason);
+                    : List.of("the job failed"
+                            + JobFrames.place(e, className)
+                                    .map(place -> " at " + place)
+                                    .orElse("") + " with " + step + ": " + reason);
         }
         return expected == null ? List.of() : List.of("expected an error, but the job processed all records");
-    }
-
-    private static String placeIn(String className, Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .flatMap(cause -> Stream.of(cause.getStackTrace()))
-                .filter(frame -> frame.getClassName().equals(className)
-                        || frame.getClassName().startsWith(className + "$"))
-                .findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
     }
 
     private List<String> compare(JobCase test, JobDriver driver, Set<String> outputs) {

@@ -95,6 +95,21 @@ class JobCodeTest {
     }
 
     @Test
+    void a_join_of_other_keys_gets_a_short_line() throws IOException {
+        write("Sales.java", """
+        import dev.millrace.streams.kstream.*;
+        class Sales { void join(KStream<Integer, String> orders, KTable<Long, String> customers) {
+            orders.join(customers, (order, customer) -> order);
+        } }
+        """);
+
+        assertThatThrownBy(() -> code("Sales.java", null))
+                .hasMessageStartingWith("Sales.java:3: no suitable method found for join(KTable<Long,String>,")
+                .hasMessageEndingWith(
+                        "): KTable<Long,String> cannot be converted to KTable<Integer,VT>: give the keys of both sides the same type");
+    }
+
+    @Test
     void a_file_uses_its_neighbours_and_nothing_else_beside_it() throws IOException {
         write(
                 "Sales.java",

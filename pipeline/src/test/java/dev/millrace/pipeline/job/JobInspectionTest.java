@@ -64,7 +64,7 @@ class JobInspectionTest {
     @CsvSource(delimiter = '|', textBlock = """
             job.class                    | Missing          | job sales: no class Missing
             job.class                    | java.lang.String | job sales: java.lang.String does not implement
-            job.settings.divisor         | many             | job sales: Setting 'divisor' of job 'sales' must be a whole
+            job.settings.divisor         | many             | job sales: JobInspectionTest.java:24: Setting 'divisor' of job 'sales' must be a whole
             job.settings.divisor         | 0                | job sales failed at
             job.config.commit.intervl.ms | 1                | job sales: Unknown setting 'commit.intervl.ms'. Did you mean
             """)

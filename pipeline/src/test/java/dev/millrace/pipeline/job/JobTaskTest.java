@@ -147,7 +147,8 @@ class JobTaskTest {
         cluster.send("failing", "poison");
 
         cluster.awaitInstances("failing", 1, RunState.FAILED);
-        assertThat(worker.status("failing").tasks().get(0).trace()).contains("no poison, please");
+        assertThat(worker.status("failing").tasks().get(0).trace())
+                .containsPattern("ConnectException: \\w+\\.java:\\d+: .*no poison, please");
     }
 
     @Test

@@ -1,14 +1,19 @@
 package dev.millrace.connect.worker.answer;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters of one instance of a job since its start. They include the job's repartition and changelog topics.
+ * The counters of one instance of a job since its start.
  *
  * @param missingTopics the input topics that it waits for
- * @param consumed the records that it has polled
- * @param produced the records that it has sent to topics
+ * @param processed the records that it has taken from its input topics
+ * @param produced the records that it has sent to its output topics
+ * @param steps the records that it has processed, also those of its repartition topics
  * @param failed the records that it has set aside after an error
  * @param lag the records in its partitions that it has not processed; null if unknown
  * @param threads its members in the job's group
@@ -18,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public record JobFigures(
         Phase phase,
         List<String> missingTopics,
-        long consumed,
         long processed,
         long produced,
+        long steps,
         Dropped dropped,
         long failed,
         @Nullable Long lag,
@@ -53,6 +58,14 @@ public record JobFigures(
 
         public long total() {
             return late + unmatched + invalid;
+        }
+
+        /** Returns the numbers that are not zero, such as {@code 3 late, 690 unmatched}. */
+        public String byReason() {
+            return Stream.of(Map.entry("late", late), Map.entry("unmatched", unmatched), Map.entry("invalid", invalid))
+                    .filter(reason -> reason.getValue() > 0)
+                    .map(reason -> String.format(Locale.ROOT, "%,d %s", reason.getValue(), reason.getKey()))
+                    .collect(Collectors.joining(", "));
         }
     }
 }

@@ -77,7 +77,7 @@ final class ActivityTracker {
             flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError());
         } else if (nowMs - sampledAtMs >= SAMPLE_INTERVAL_MS) {
             long records = job == null ? counters.out() : job.processed();
-            long nowHandled = records + counters.skipped() + counters.deadLettered();
+            long nowHandled = (job == null ? records : job.steps()) + counters.skipped() + counters.deadLettered();
             long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
             String error = counters.lastError();
             flow = new Activity.Flow(

@@ -103,8 +103,8 @@ public final class PipelineRun implements AutoCloseable {
             RunCheck.report(ConnectorCheck.beforeRun(worker, plugins, part.configs()), part.connectors(), console);
             RunReport report = inFolder(data, part, () -> server.start(plugins), untilDone);
             // The sink has released an embedded database by now.
-            return report.with(Summary.lines(
-                    part.whole(), report, view -> new QueryView(classes.drivers(view, part, worker)).render(view)));
+            return Summary.addTo(
+                    report, part.whole(), view -> new QueryView(classes.drivers(view, part, worker)).render(view));
         }
     }
 

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,10 @@ import java.util.Set;
 final class QueryView {
 
     private static final int ROWS_MAX = 50;
+    private static final int TABLES_MAX = 10;
+
+    /** The sink stores its offsets in this table. */
+    private static final String OFFSETS_TABLE = "millrace_sink_offsets";
 
     /** The standard's, H2's for an empty database, PostgreSQL's. */
     private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42S04", "42P01");
@@ -32,14 +37,37 @@ final class QueryView {
     }
 
     String render(Pipeline.View view) {
-        return rows(view).orElse("  nothing: no table was made\n");
+        return rows(view).orElseGet(() -> "  nothing: " + missingTable(view) + "\n");
+    }
+
+    /** The name may be misspelt, or its topic may have had no record. */
+    private String missingTable(Pipeline.View view) {
+        try (Connection connection = connect(view);
+                ResultSet tables = connection
+                        .getMetaData()
+                        .getTables(connection.getCatalog(), connection.getSchema(), "%", new String[] {
+                            "TABLE", "BASE TABLE"
+                        })) {
+            List<String> names = new ArrayList<>();
+            while (tables.next()) {
+                names.add(tables.getString("TABLE_NAME"));
+            }
+            names.removeIf(name -> name.equalsIgnoreCase(OFFSETS_TABLE));
+            return names.isEmpty()
+                    ? "no table was made"
+                    : "a table of the query does not exist; the database has "
+                            + String.join(", ", names.subList(0, Math.min(names.size(), TABLES_MAX)))
+                            + (names.size() > TABLES_MAX ? " and more" : "");
+        } catch (SQLException e) {
+            throw failure(view, e);
+        }
     }
 
     /** Returns nothing while a table of the query does not exist, since no record has reached its sink. */
     Optional<String> rows(Pipeline.View view) {
         try (Connection connection = connect(view);
                 var statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(view.query())) {
+                ResultSet rows = firstRows(statement, view.query())) {
             var meta = rows.getMetaData();
             List<String> header = new ArrayList<>();
             for (int c = 1; c <= meta.getColumnCount(); c++) {
@@ -47,7 +75,7 @@ final class QueryView {
             }
             var table = new TextTable(header);
             int count = 0;
-            while (rows.next() && count < ROWS_MAX) {
+            while (count < ROWS_MAX && rows.next()) {
                 List<String> row = new ArrayList<>();
                 for (int c = 1; c <= header.size(); c++) {
                     String value = rows.getString(c);
@@ -56,16 +84,28 @@ final class QueryView {
                 table.add(row);
                 count++;
             }
-            return Optional.of(table.render());
+            boolean hasMore = count == ROWS_MAX && rows.next();
+            return Optional.of(
+                    table.render() + (hasMore ? "  and more rows: only the first " + ROWS_MAX + " are shown\n" : ""));
         } catch (SQLException e) {
             if (isMissingTable(e)) {
                 return Optional.empty();
             }
-            String reason = OTHER_CASE.equals(e.getSQLState())
-                    ? "the table's name has another letter case: put the names of tables and columns in double quotes"
-                    : String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
-            throw new UserError("show: '" + view.query() + "' failed on " + shown(view.url()) + ": " + reason, e);
+            throw failure(view, e);
         }
+    }
+
+    private static UserError failure(Pipeline.View view, SQLException e) {
+        String reason = OTHER_CASE.equals(e.getSQLState())
+                ? "the table's name has another letter case: put the names of tables and columns in double quotes"
+                : String.valueOf(e.getMessage()).replace(view.url(), shown(view.url()));
+        return new UserError("show: '" + view.query() + "' failed on " + shown(view.url()) + ": " + reason, e);
+    }
+
+    /** Some drivers hold all rows of a result in memory. */
+    private static ResultSet firstRows(Statement statement, String query) throws SQLException {
+        statement.setMaxRows(ROWS_MAX + 1);
+        return statement.executeQuery(query);
     }
 
     private static boolean isMissingTable(SQLException error) {

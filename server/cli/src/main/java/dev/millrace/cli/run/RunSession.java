@@ -3,6 +3,7 @@ package dev.millrace.cli.run;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.RecordClients;
@@ -58,10 +59,22 @@ final class RunSession {
             if (change.action() == Change.Action.DELETE) {
                 console.line(
                         "removed connector " + change.connector() + ", which is not in the pipeline; its offsets stay");
+            } else if (changesResults(change)) {
+                console.line(
+                        "warning: job " + part.plan().graph().name(change.connector())
+                                + " has changed, and continues after the records of earlier runs: to process all input again, run with --fresh");
             }
         }
         showOrder();
         worker.release();
+    }
+
+    private static boolean changesResults(Change change) {
+        return change.action() == Change.Action.UPDATE
+                && change.settings().stream()
+                        .map(Change.Setting::name)
+                        .anyMatch(name -> name.equals(AbstractJobConnector.CODE)
+                                || name.startsWith(AbstractJobConnector.SETTINGS_PREFIX));
     }
 
     private void showOrder() {

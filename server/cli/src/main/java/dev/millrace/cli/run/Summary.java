@@ -1,10 +1,12 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.TerminalText;
+import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,17 +23,22 @@ final class Summary {
 
     private Summary() {}
 
-    static List<String> lines(Pipeline pipeline, RunReport report, Function<Pipeline.View, String> views) {
+    /** Returns the report with its lines, and with an error for each query that fails. */
+    static RunReport addTo(RunReport report, Pipeline pipeline, Function<Pipeline.View, String> views) {
         List<String> lines = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (report.through()) {
             for (Pipeline.View view : pipeline.show()) {
-                lines.add("");
-                lines.add(view.title());
-                views.apply(view).lines().forEach(lines::add);
+                try {
+                    ("\n" + view.title() + "\n" + views.apply(view)).lines().forEach(lines::add);
+                } catch (UserError e) {
+                    errors.add(String.valueOf(e.getMessage()));
+                }
             }
             lines.add("");
         }
-        lines.add(String.format(Locale.ROOT, "%s %s after %.1f s", report.pipeline(), state(report), report.seconds()));
+        lines.add(String.format(
+                Locale.ROOT, "%s %s after %.1f s", report.pipeline(), state(pipeline, report), report.seconds()));
         for (Account part : report.parts()) {
             lines.add(line(part));
             part.warnings().forEach(warning -> lines.add("      warning: " + warning));
@@ -45,14 +52,17 @@ final class Summary {
         lines.add("  data in " + report.data());
         lines.add("  topics on " + report.bootstrapServers());
         lines.replaceAll(TerminalText::line);
-        return lines;
+        return report.with(lines, errors);
     }
 
-    private static String state(RunReport report) {
+    private static String state(Pipeline pipeline, RunReport report) {
         if (report.through()) {
             return "is through";
         }
-        return report.stopped() ? "was stopped before its end" : "is incomplete";
+        if (!report.stopped()) {
+            return "is incomplete";
+        }
+        return pipeline.finite() ? "was stopped before its end" : "was stopped";
     }
 
     private static String line(Account part) {
@@ -64,11 +74,16 @@ final class Summary {
                         sink ? part.read() : part.written(),
                         sink ? "read" : "written",
                         part.filtered(),
-                        part.late() + part.unmatched() == 0
-                                ? ""
-                                : String.format(
-                                        Locale.ROOT, " (%,d late, %,d unmatched)", part.late(), part.unmatched()),
+                        reasons(part),
                         part.setAside());
+    }
+
+    private static String reasons(Account part) {
+        if (part.kind() != Account.Kind.JOB || part.filtered() == 0) {
+            return "";
+        }
+        long invalid = part.filtered() - part.late() - part.unmatched();
+        return " (" + new JobFigures.Dropped(part.late(), part.unmatched(), invalid).byReason() + ")";
     }
 
     private static String line(String name, long count, String what) {

@@ -127,7 +127,7 @@ class StagedRunTest {
                 .contains("typed-sales=2000", "global-sales=2000")
                 .hasSize(2 + 2000);
         assertThat(out.toString())
-                .contains("5 filtered (0 late, 5 unmatched)", "warning: A join dropped unmatched records")
+                .contains("5 filtered (5 unmatched)", "warning: A join dropped unmatched records")
                 .containsOnlyOnce("warning: Records without a key");
     }
 

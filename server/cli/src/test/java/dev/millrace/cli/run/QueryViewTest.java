@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.server.UserError;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class QueryViewTest {
 
@@ -22,6 +26,30 @@ class QueryViewTest {
                 .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("show: 'SELECT total' failed on jdbc:sqlite::memory:")
                 .hasMessageContaining("no such column: total");
+    }
+
+    @Test
+    void says_that_it_leaves_rows_out() {
+        String numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d) SELECT i FROM n";
+
+        assertThat(rowsInSqlite(numbers.formatted(50)).orElseThrow()).endsWith(" 50\n");
+        assertThat(rowsInSqlite(numbers.formatted(51)).orElseThrow())
+                .endsWith(" 50\n  and more rows: only the first 50 are shown\n");
+    }
+
+    @Test
+    void names_the_tables_when_that_of_the_query_is_missing(@TempDir Path folder) throws SQLException {
+        String url = "jdbc:sqlite:" + folder.resolve("a.db");
+        var view = new Pipeline.View("title", url, null, null, "SELECT * FROM sale", null);
+        var views = new QueryView(QueryViewTest.class.getClassLoader());
+        assertThat(views.render(view)).contains("no table was made");
+
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE sales (total INT)");
+        }
+
+        assertThat(views.render(view)).contains("does not exist; the database has sales");
     }
 
     private static Optional<String> rowsInSqlite(String query) {
