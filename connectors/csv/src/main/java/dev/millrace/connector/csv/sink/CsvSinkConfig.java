@@ -221,9 +221,9 @@ public final class CsvSinkConfig {
         return fileName;
     }
 
-    /** Returns whether a file may give way to that of a new topic. */
-    boolean replaces(Path file) {
-        return settings.getBoolean(Settings.REPLACE) && fileName.isPlain(file.toString());
+    /** Returns whether finished files give way to those of a new topic. */
+    boolean replacesFiles() {
+        return settings.getBoolean(Settings.REPLACE);
     }
 
     boolean isTable(String topic) {

@@ -15,18 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param next the offset after the last record in a finished file
  * @param timestamp of that record, which distinguishes a topic from another one of the same name; null when unknown
  * @param moves the files that were finished last
+ * @param replaceable the finished files that give way to those of a new topic, the oldest first
  */
 record Manifest(
         String owner,
         @Nullable String topicId,
         long next,
         @Nullable Long timestamp,
-        List<Move> moves) {
+        List<Move> moves,
+        List<Path> replaceable) {
 
     /** A file's temporary and final path, relative to the output folder. */
     record Move(Path temporary, Path target) {}
 
-    static final Manifest EMPTY = new Manifest("", null, 0, null, List.of());
+    static final Manifest EMPTY = new Manifest("", null, 0, null, List.of(), List.of());
 
     private static final String OWNER = "owner";
     private static final String TOPIC_ID = "topic.id";
@@ -34,9 +36,27 @@ record Manifest(
     private static final String TIMESTAMP = "last.timestamp";
     private static final String TEMPORARY = "file.%d.temporary";
     private static final String TARGET = "file.%d.name";
+    private static final String REPLACEABLE = "replaceable.%d";
+
+    /** The manifest is written again for each file. */
+    private static final int REPLACEABLE_MAX = 10_000;
 
     Manifest ownedBy(String task, @Nullable String id) {
-        return new Manifest(task, id, next, timestamp, moves);
+        return new Manifest(task, id, next, timestamp, moves, replaceable);
+    }
+
+    /**
+     * Returns the next manifest.
+     *
+     * @param areReplaceable whether the new files give way to those of a new topic
+     */
+    Manifest followedBy(long nextOffset, @Nullable Long lastTimestamp, List<Move> finished, boolean areReplaceable) {
+        List<Path> files = new ArrayList<>(replaceable);
+        if (areReplaceable) {
+            finished.forEach(move -> files.add(move.target()));
+        }
+        List<Path> latest = files.subList(Math.max(0, files.size() - REPLACEABLE_MAX), files.size());
+        return new Manifest(owner, topicId, nextOffset, lastTimestamp, List.copyOf(finished), List.copyOf(latest));
     }
 
     /** Returns whether the topic was deleted and created again since. */
@@ -64,6 +84,9 @@ record Manifest(
                     TEMPORARY.formatted(i), moves.get(i).temporary().toString());
             properties.setProperty(TARGET.formatted(i), moves.get(i).target().toString());
         }
+        for (int i = 0; i < replaceable.size(); i++) {
+            properties.setProperty(REPLACEABLE.formatted(i), replaceable.get(i).toString());
+        }
         return properties;
     }
 
@@ -75,13 +98,18 @@ record Manifest(
             moves.add(new Move(Path.of(temporary), Path.of(required(properties, TARGET.formatted(moves.size())))));
             temporary = properties.getProperty(TEMPORARY.formatted(moves.size()));
         }
+        List<Path> replaceable = new ArrayList<>();
+        while (properties.containsKey(REPLACEABLE.formatted(replaceable.size()))) {
+            replaceable.add(Path.of(required(properties, REPLACEABLE.formatted(replaceable.size()))));
+        }
         String timestamp = properties.getProperty(TIMESTAMP);
         return new Manifest(
                 required(properties, OWNER),
                 properties.getProperty(TOPIC_ID),
                 Long.parseLong(required(properties, NEXT)),
                 timestamp == null ? null : Long.valueOf(timestamp),
-                List.copyOf(moves));
+                List.copyOf(moves),
+                List.copyOf(replaceable));
     }
 
     private static String required(Properties properties, String name) {

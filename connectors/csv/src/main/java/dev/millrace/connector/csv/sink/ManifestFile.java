@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -84,17 +83,15 @@ final class ManifestFile {
     /**
      * Takes the partition over, and completes the moves of the last manifest. A topic that was created again is written from its beginning.
      *
-     * @param replaceable tells the files of the earlier topic that are deleted then
+     * @param replaces whether the replaceable files of the earlier topic are deleted then
      */
-    Manifest claim(String owner, @Nullable String topicId, Predicate<Path> replaceable) throws IOException {
+    Manifest claim(String owner, @Nullable String topicId, boolean replaces) throws IOException {
         return locked(() -> {
             Manifest last = read();
             completeMoves(last);
             if (last.isOfOtherTopic(topicId)) {
-                for (Manifest.Move move : last.moves()) {
-                    if (replaceable.test(move.target())) {
-                        Files.deleteIfExists(output.resolve(move.target()));
-                    }
+                for (Path replaced : replaces ? last.replaceable() : List.<Path>of()) {
+                    Files.deleteIfExists(output.resolve(replaced));
                 }
                 last = Manifest.EMPTY;
             }
@@ -129,7 +126,7 @@ final class ManifestFile {
     void reset(long offset) throws IOException {
         locked(() -> {
             completeMoves(read());
-            Manifest reset = new Manifest("", null, offset, null, List.of());
+            Manifest reset = new Manifest("", null, offset, null, List.of(), List.of());
             write(reset);
             return reset;
         });
@@ -160,7 +157,7 @@ final class ManifestFile {
     void requireFree(Path target) {
         if (Files.exists(output.resolve(target))) {
             throw new ConnectException(output.resolve(target)
-                    + " exists and is not replaced: move it away, or change file.name.template or output.path");
+                    + " exists and is not replaced: move it away, or choose another name or folder");
         }
     }
 

@@ -112,7 +112,7 @@ final class PartitionFiles implements PartitionOutput {
 
     private void claim() throws IOException {
         if (!isClaimed) {
-            manifest = manifests.claim(owner, topicId, config::replaces);
+            manifest = manifests.claim(owner, topicId, config.replacesFiles());
             next = manifest.next();
             lastTimestamp = manifest.timestamp();
             isClaimed = true;
@@ -265,7 +265,7 @@ final class PartitionFiles implements PartitionOutput {
             file.complete();
             moves.add(file.move());
         }
-        Manifest finished = new Manifest(owner, topicId, next, lastTimestamp, List.copyOf(moves));
+        Manifest finished = manifest.followedBy(next, lastTimestamp, moves, config.replacesFiles());
         manifests.replace(manifest, finished);
         manifest = finished;
         open.clear();
@@ -283,7 +283,7 @@ final class PartitionFiles implements PartitionOutput {
         if (isClaimed && open.isEmpty() && (next > manifest.next() || isFarBehind)) {
             lastTimestamp = delivered > next ? null : lastTimestamp;
             next = Math.max(next, delivered);
-            Manifest passed = new Manifest(owner, topicId, next, lastTimestamp, List.of());
+            Manifest passed = manifest.followedBy(next, lastTimestamp, List.of(), false);
             manifests.replace(manifest, passed);
             manifest = passed;
         }

@@ -56,7 +56,7 @@ final class Settings {
                     ConfigDef.Type.BOOLEAN,
                     false,
                     Importance.LOW,
-                    "Whether the connector deletes its last file when the topic was created again, if that file has the name without {{suffix}}.")
+                    "Whether the files that are written with this setting are deleted when their topic was created again: the last 10,000 of each partition.")
             .define(
                     TABLE_TOPICS,
                     ConfigDef.Type.LIST,

@@ -93,7 +93,7 @@ final class TableFile implements PartitionOutput {
 
     private void claim() throws IOException {
         if (!isClaimed) {
-            manifest = manifests.claim(owner, topicId, file -> true);
+            manifest = manifests.claim(owner, topicId, true);
             isClaimed = true;
         }
     }
@@ -176,7 +176,7 @@ final class TableFile implements PartitionOutput {
             publish(finishing);
         }
         if (firstOpen != NONE && target != null) {
-            publish(new Manifest(owner, topicId, next, null, List.of(write(target))));
+            publish(new Manifest(owner, topicId, next, null, List.of(write(target)), List.of(target)));
         }
         firstOpen = NONE;
     }

@@ -68,7 +68,25 @@ class CsvSinkTaskTest {
         }
 
         @Test
-        void a_topic_that_was_created_again_replaces_none_of_several_files() {
+        void a_topic_that_was_created_again_replaces_the_files_of_all_earlier_tasks() {
+            worker.topicIds = Map.of("orders", "first");
+            for (int count = 1; count <= 2; count++) {
+                CsvSinkTask task = worker.start(SETTINGS[0], SETTINGS[1], "file.replace", "true");
+                task.put(records(0, count));
+                SinkWorker.close(task);
+            }
+            assertThat(worker.files()).hasSize(2);
+            worker.topicIds = Map.of("orders", "second");
+
+            CsvSinkTask task = worker.start(SETTINGS[0], SETTINGS[1], "file.replace", "true");
+            task.put(List.of(SinkWorker.record(0, "new")));
+            SinkWorker.close(task);
+
+            assertThat(worker.files()).containsExactly(Map.entry("out.csv", "value\nnew\n"));
+        }
+
+        @Test
+        void a_topic_that_was_created_again_replaces_no_file_that_was_written_to_stay() {
             worker.topicIds = Map.of("orders", "first");
             worker.start(SETTINGS).put(records(0, 4));
             worker.topicIds = Map.of("orders", "second");
@@ -206,7 +224,7 @@ class CsvSinkTaskTest {
             assertThatThrownBy(() -> task.put(records(0, 1)))
                     .isInstanceOf(ConnectException.class)
                     .hasMessageEndingWith(FIRST
-                            + " exists and is not replaced: move it away, or change file.name.template or output.path");
+                            + " exists and is not replaced: move it away, or choose another name or folder");
             SinkWorker.close(task);
             assertThat(worker.files()).containsExactly(Map.entry(FIRST, "another file\n"));
         }

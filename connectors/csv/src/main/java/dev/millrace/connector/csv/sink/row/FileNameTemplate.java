@@ -31,7 +31,6 @@ public final class FileNameTemplate {
             + " {{timestamp:unit=yyyy-MM-dd}}, {{field:name=NAME}} and {{suffix}}";
 
     private static final String SUFFIX = "suffix";
-    private static final Pattern WRITTEN_SUFFIX = Pattern.compile("-[0-9]+-[0-9]{20}");
 
     /** The widths that other file sinks use. */
     private static final String PADDED_OFFSET = "%020d";
@@ -182,11 +181,6 @@ public final class FileNameTemplate {
     /** Returns the name of a partition's only file, which is the same for all its records. */
     public String onlyName(SinkRecord record) throws RecordException {
         return plainName(record).orElse(name(record, 0));
-    }
-
-    /** Returns whether this template has made a name without its suffix. */
-    public boolean isPlain(String name) {
-        return mayOmitSuffix() && !WRITTEN_SUFFIX.matcher(name).find();
     }
 
     private boolean mayOmitSuffix() {
