@@ -100,10 +100,15 @@ public final class Failures {
         return source == null ? "in progress" : origin(source);
     }
 
-    /** Returns the place of a record in its source. */
+    /** Returns the place of a record in its source. An offset may word it, in place of the entries that a map prints. */
     private static String origin(SourceRecord record) {
+        String offset =
+                isEmpty(record.sourceOffset()) ? "" : record.sourceOffset().toString();
+        if (!offset.isEmpty() && !offset.startsWith("{")) {
+            return "from " + offset;
+        }
         return "from " + (isEmpty(record.sourcePartition()) ? "the source" : record.sourcePartition())
-                + (isEmpty(record.sourceOffset()) ? "" : " at " + record.sourceOffset());
+                + (offset.isEmpty() ? "" : " at " + offset);
     }
 
     /** Some offsets don't tell one record from another. */

@@ -25,7 +25,7 @@ class ShortFormIT {
               a: {path: ordrs.csv}                       # sources.a.path: no such file or folder
               b:
                 path: orders.csv
-                key: nr                                  # sources.b.key: … no field 'nr'; the fields are: id, amount
+                key: nr                                  # sources.b.key: … no field 'nr'; choose among id, amount
               c:
                 path: orders.csv
                 where: value.id > 0

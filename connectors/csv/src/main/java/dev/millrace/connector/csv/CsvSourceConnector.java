@@ -2,6 +2,7 @@ package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.source.CsvFile;
 import dev.millrace.connector.csv.source.TaskShare;
+import dev.millrace.connector.csv.source.TopicTypes;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.config.InputFiles;
 import dev.millrace.connector.csv.source.config.Settings;
@@ -14,9 +15,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
@@ -151,13 +154,16 @@ public final class CsvSourceConnector extends SourceConnector {
             input(config).listPresent();
             return config;
         }
-        input(config).list().forEach(file -> open(file, config));
+        Set<String> columns = new LinkedHashSet<>();
+        input(config).list().forEach(file -> columns.addAll(open(file, config)));
+        config.requireFieldsAmong(List.copyOf(columns));
         return config;
     }
 
-    private static void open(Path file, CsvSourceConfig config) {
-        try (CsvFile opened = CsvFile.open(file, config, null, Map.of())) {
-            opened.endIsFinal();
+    /** Returns the columns of a file that have a detected type. */
+    private static List<String> open(Path file, CsvSourceConfig config) {
+        try (CsvFile opened = CsvFile.open(file, config, null, TopicTypes.ofFirstRows())) {
+            return opened.types().keySet().stream().sorted().toList();
         } catch (IOException e) {
             throw new SettingException(Settings.INPUT_PATH, "can't read " + file + ": " + e);
         } catch (KafkaException e) {
@@ -165,6 +171,7 @@ public final class CsvSourceConnector extends SourceConnector {
                 throw e;
             }
             LOG.warn("will be set aside: file={} error={}", file, e.getMessage());
+            return List.of();
         }
     }
 

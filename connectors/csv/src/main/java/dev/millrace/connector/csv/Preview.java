@@ -2,6 +2,7 @@ package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.source.CsvFile;
 import dev.millrace.connector.csv.source.FileRecords;
+import dev.millrace.connector.csv.source.TopicTypes;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.config.FileSettings;
 import dev.millrace.connector.csv.source.config.InputFiles;
@@ -83,7 +84,8 @@ public final class Preview {
         Map<String, String> readOnly = new HashMap<>(settings);
         readOnly.remove(FileSettings.PROCESSING_EXTENSION);
         CsvSourceConfig config = new CsvSourceConfig(readOnly);
-        List<Path> files = InputFiles.of(config, Clock.systemUTC()).list();
+        InputFiles input = InputFiles.of(config, Clock.systemUTC());
+        List<Path> files = input.list();
         if (files.isEmpty()) {
             out.println("no files in " + config.inputPath());
             return;
@@ -91,14 +93,10 @@ public final class Preview {
         Path file = files.get(0);
         out.println(file + (files.size() == 1 ? "" : ", the first of " + files.size() + " files"));
         FileLook look = FileLook.at(file);
-        try (CsvFile opened = CsvFile.open(file, config, null, Map.of());
+        ColumnWarnings warnings = new ColumnWarnings(out::println);
+        try (CsvFile opened = CsvFile.open(file, config, null, TopicTypes.ofInput(config, input, warnings));
                 FileRecords records = new FileRecords(
-                        opened,
-                        config,
-                        KnownFile.unread(file, look.id()),
-                        look,
-                        () -> "preview",
-                        new ColumnWarnings(out::println))) {
+                        opened, config, KnownFile.unread(file, look.id()), look, () -> "preview", warnings)) {
             if (!opened.hasHeader()) {
                 out.println("has no rows");
                 return;

@@ -103,13 +103,13 @@ class CsvSourceConnectorTest {
         @Test
         void names_a_file_that_is_not_there() {
             assertThat(errors("input.path", "input.path", folder + "/none.csv"))
-                    .containsExactly("input.path: no such file or folder: " + folder + "/none.csv");
+                    .containsExactly("input.path: no such file or folder: " + folder + "/none.csv; check the path");
         }
 
         @Test
         void names_a_glob_that_matches_nothing_and_a_folder_without_files() throws IOException {
             assertThat(errors("input.path", "input.path", folder + "/*.tsv"))
-                    .containsExactly("input.path: no file matches " + folder + "/*.tsv");
+                    .containsExactly("input.path: no file matches " + folder + "/*.tsv; check the pattern");
             Files.createDirectory(folder.resolve("empty"));
             assertThat(errors("input.path", "input.path", folder + "/empty"))
                     .singleElement()
@@ -160,7 +160,7 @@ class CsvSourceConnectorTest {
         void fails_in_one_line_when_the_input_is_missing() {
             assertThatThrownBy(() -> connector.start(settings("input.path", folder + "/none.csv")))
                     .isInstanceOf(ConfigException.class)
-                    .hasMessage("input.path: no such file or folder: " + folder + "/none.csv");
+                    .hasMessage("input.path: no such file or folder: " + folder + "/none.csv; check the path");
         }
 
         @Test

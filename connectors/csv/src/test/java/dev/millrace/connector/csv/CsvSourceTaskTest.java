@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -412,6 +413,20 @@ class CsvSourceTaskTest {
                     .isInstanceOf(ConnectException.class)
                     .hasMessageContaining("is not the file that was read up to byte")
                     .hasMessageContaining("file.changed=restart");
+        }
+
+        @Test
+        void refuses_a_file_that_was_edited_far_from_its_beginning() throws IOException {
+            String start = "id,text\n" + "1,y\n".repeat(2000);
+            Files.writeString(file, start + "2,a\n");
+            Files.setLastModifiedTime(file, FileTime.fromMillis(1000));
+            SourceRecord last = read(settings).get(2000);
+            assertThat(last.sourceOffset()).hasToString(file + ":2002");
+            offsets.commit(last);
+            Files.writeString(file, start + "2,a\n3,b\n");
+            assertThat(values(read(settings))).containsExactly(List.of("3", "b"));
+            Files.writeString(file, start + "2,A\n3,b\n");
+            assertThatThrownBy(() -> read(settings)).hasMessageContaining("those rows have changed");
         }
 
         @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -35,7 +36,10 @@ class GeneratedSchemaTest {
     }
 
     private List<SourceRecord> read(String... more) {
-        Map<String, String> all = settings(more);
+        return read(settings(more));
+    }
+
+    private List<SourceRecord> read(Map<String, String> all) {
         all.putIfAbsent("input.path", folder.toString());
         all.put("schema.generation.enabled", "true");
         try (Run run = new Run(offsets, all)) {
@@ -70,7 +74,7 @@ class GeneratedSchemaTest {
             write(
                     "a.csv",
                     "ms,us,ns\n2024-03-01 10:00:00.123000,2024-03-01 10:00:00.000004,2024-03-01T10:00:00.000000005Z\n");
-            assertThat(values(read("schema.generation.fine.timestamps", "true")))
+            assertThat(values(read("schema.generation.exact", "true")))
                     .containsExactly(List.of(new Date(1709287200123L), 1709287200000004L, 1709287200000000005L));
         }
 
@@ -99,8 +103,7 @@ class GeneratedSchemaTest {
                         .singleElement()
                         .satisfies(value -> {
                             assertThat(value.name()).isEqualTo(setting);
-                            assertThat(value.errorMessages().get(0))
-                                    .endsWith("no field 'nr'; the fields are: id, Note");
+                            assertThat(value.errorMessages().get(0)).endsWith("no field 'nr'; choose among id, Note");
                         });
             }
         }
@@ -144,7 +147,7 @@ class GeneratedSchemaTest {
             assertThatThrownBy(GeneratedSchemaTest.this::read)
                     .hasMessageContaining("a.csv:10003: malformed row")
                     .hasMessageContaining("column 'id' would lose digits as int64")
-                    .hasMessageContaining("field.NAME.type sets another: '007'");
+                    .hasMessageContaining("(field.id.type=string would hold it): '007'");
         }
     }
 
@@ -167,6 +170,65 @@ class GeneratedSchemaTest {
             read();
             Files.writeString(file, "2\n" + "x\n".repeat(9), StandardOpenOption.APPEND);
             assertThat(values(read("malformed.rows", "skip"))).containsExactly(List.of(2L));
+        }
+    }
+
+    @Nested
+    class That_is_exact {
+
+        private List<SourceRecord> readExactly(String... more) {
+            Map<String, String> all = settings(more);
+            all.put("schema.generation.exact", "true");
+            return read(all);
+        }
+
+        @Test
+        void fits_the_rows_after_the_first_ones() throws IOException {
+            write("a.csv", "id,price,late,day\n" + "1,2.50,,1/2/2024\n".repeat(10_001) + "007,0.10,3,27/8/2024\n");
+            List<SourceRecord> records = readExactly();
+            assertThat(values(records.subList(10_000, 10_002)))
+                    .containsExactly(
+                            asList("1", new BigDecimal("2.50"), null, new Date(1706745600000L)),
+                            List.of("007", new BigDecimal("0.10"), 3L, new Date(1724716800000L)));
+        }
+
+        @Test
+        void fits_all_files() throws IOException {
+            write("a.csv", "id,n\n");
+            write("b.csv", "id,n\n1,2\n");
+            write("c.csv", "n;id;new\nx;2;0.25\n");
+            assertThat(values(readExactly()))
+                    .containsExactly(List.of(1L, "2"), List.of("x", 2L, new BigDecimal("0.25")));
+        }
+
+        @Test
+        void does_not_follow_the_shifted_columns_of_a_malformed_row() throws IOException {
+            write("a.csv", "name,n\nAnn,1\nLee, Bo,2\n");
+            assertThat(values(readExactly("malformed.rows", "skip"))).containsExactly(List.of("Ann", 1L));
+        }
+
+        @Test
+        void is_refused_with_the_settings_of_a_field_that_no_file_has() throws IOException {
+            write("a.csv", "id\n1\n");
+            write("b.csv", "id,Price\n1,2\n");
+            Map<String, String> all = settings("input.path", folder.toString(), "field.price.type", "decimal");
+            all.putAll(Map.of("schema.generation.enabled", "true", "schema.generation.exact", "true"));
+            new CsvSourceConnector().start(all);
+            all.put("field.prize.type", "decimal");
+            assertThatThrownBy(() -> new CsvSourceConnector().start(all))
+                    .hasMessage("field.prize.type: there is no field 'prize'; choose among id, Price");
+        }
+
+        @Test
+        void stays_the_same_in_a_later_run() throws IOException {
+            Path file = write("a.csv", "price\n2.50\n");
+            readExactly();
+            Files.writeString(file, "0.125\n", StandardOpenOption.APPEND);
+            assertThatThrownBy(this::readExactly)
+                    .hasMessageContaining("a.csv:3: malformed row")
+                    .hasMessageContaining(
+                            "is no decimal(2), the type of the first rows (field.price.type=decimal would");
+            assertThat(readExactly("field.price.type", "decimal")).hasSize(1);
         }
     }
 

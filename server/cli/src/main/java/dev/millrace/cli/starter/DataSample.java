@@ -33,6 +33,10 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
     public record Column(String name, String type) {}
 
     private static final int CELL_CHARS_MAX = 40;
+
+    /** The JDBC source gives this scale, or a larger one, to a column that declares no digits. */
+    private static final int PADDED_SCALE_MIN = 18;
+
     private static final int LISTED_MAX = 10;
     private static final String TABLE_PREFIX = "source.";
 
@@ -106,7 +110,7 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         if (value == null || schema.name() == null) {
             return PlainValues.json(schema, value);
         }
-        if (value instanceof BigDecimal decimal && isPadded(schema)) {
+        if (value instanceof BigDecimal decimal && decimal.scale() >= PADDED_SCALE_MIN && declaresNoDigits(schema)) {
             BigDecimal stripped = decimal.stripTrailingZeros();
             return DecimalNode.valueOf(stripped.setScale(Math.max(0, stripped.scale())));
         }
@@ -122,8 +126,7 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
                         .apply(carrier));
     }
 
-    /** Returns whether a decimal's scale is the source's choice, for a column that declares no digits. */
-    private static boolean isPadded(Schema schema) {
+    private static boolean declaresNoDigits(Schema schema) {
         return schema.parameters() == null || !schema.parameters().containsKey("connect.decimal.precision");
     }
 

@@ -47,6 +47,15 @@ public record ColumnNames(List<String> names, int countMin, boolean isNumbered, 
         return new ColumnNames(List.copyOf(names), countMin, !names.equals(given), false);
     }
 
+    /** Returns whether each value of a row has a name, and each name a value. Further separators at the end say nothing. */
+    public boolean fits(String[] row) {
+        int filled = row.length;
+        while (filled > names.size() && (row[filled - 1] == null || row[filled - 1].isBlank())) {
+            filled--;
+        }
+        return filled >= countMin && filled <= names.size();
+    }
+
     public ColumnNames exact() {
         return new ColumnNames(names, countMin, isNumbered, true);
     }

@@ -1,9 +1,9 @@
 package dev.millrace.connector.csv.source;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.file.FileBytes;
 import dev.millrace.connector.csv.source.row.FoundType;
-import dev.millrace.connector.csv.source.row.NumberSymbols;
+import dev.millrace.connector.csv.source.row.NumberFormats;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The types that a file's columns have in its first rows.
+ * The types of a file's columns: those that the topic has, else those of a survey, else those of the file's first rows.
  *
  * @param numberSettings for each column of text that has numbers in another format, the settings that read them
  */
@@ -26,48 +26,32 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
 
     private static final int SAMPLE_BYTES_MAX = 1 << 20;
 
-    /**
-     * Finds the types.
-     *
-     * @param reader at the first row of values
-     * @param earlier types of columns in files that were read before, which a topic's schema should keep
-     */
-    static ColumnTypes find(
-            RowReader reader,
-            boolean endIsFinal,
-            ColumnNames columns,
-            CsvSourceConfig config,
-            Map<String, FoundType> earlier)
+    static ColumnTypes find(FileBytes bytes, FileHeader header, CsvSourceConfig config, TopicTypes topic)
             throws IOException {
-        List<List<String>> values = new ArrayList<>();
-        columns.names().forEach(name -> values.add(new ArrayList<>()));
-        long end = reader.offset() + SAMPLE_BYTES_MAX;
-        int rows = 0;
-        for (Row row = reader.next(endIsFinal);
-                row != null && rows++ < SAMPLE_ROWS_MAX && reader.offset() < end;
-                row = reader.next(endIsFinal)) {
-            if (row instanceof Row.Parsed parsed) {
-                add(parsed.columns(), config, values);
-            }
+        List<String> names = header.columns().names();
+        Map<String, FoundType> types = new HashMap<>(topic.of(names));
+        List<String> open =
+                names.stream().filter(name -> !types.containsKey(name)).toList();
+        if (open.isEmpty()) {
+            return new ColumnTypes(types, Map.of());
         }
-        NumberSymbols symbols = config.numberSymbols();
-        Map<String, FoundType> types = new HashMap<>();
+        Map<String, FoundType> surveyed = topic.survey(open);
+        List<List<String>> sample = sample(bytes, header, config);
+        boolean hasDecimalCommas = sample.stream().anyMatch(NumberFormats::hasDecimalCommas);
         Map<String, List<String>> numberSettings = new LinkedHashMap<>();
-        boolean hasDecimalCommas = values.stream().anyMatch(TypeSearch::hasDecimalCommas);
-        for (int i = 0; i < values.size(); i++) {
-            String name = columns.names().get(i);
-            FoundType known = earlier.get(name);
-            if (known != null) {
-                types.put(name, known);
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            if (types.containsKey(name)) {
                 continue;
             }
+            List<String> values = sample.get(i);
             List<String> settings = hasDecimalCommas && !config.setsNumberFormat(name)
-                    ? TypeSearch.pointSettings(values.get(i))
+                    ? NumberFormats.pointSettings(values)
                     : List.of();
             if (settings.isEmpty()) {
-                FoundType type = TypeSearch.find(name, values.get(i), symbols);
-                types.put(name, config.findsFineTimestamps() ? TypeSearch.withAllDigits(type, values.get(i)) : type);
-                settings = TypeSearch.numberSettings(name, values.get(i));
+                FoundType type = surveyed.get(name);
+                types.put(name, type == null ? typeOf(values, config.typeSearch(name)) : type);
+                settings = NumberFormats.numberSettings(name, values);
             } else {
                 types.put(name, FoundType.TEXT);
             }
@@ -78,11 +62,33 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
         return new ColumnTypes(types, numberSettings);
     }
 
-    private static void add(String[] row, CsvSourceConfig config, List<List<String>> values) {
-        for (int i = 0; i < Math.min(row.length, values.size()); i++) {
-            if (row[i] != null && !row[i].equals(config.nullText())) {
-                values.get(i).add(row[i]);
+    private static FoundType typeOf(List<String> values, TypeSearch search) {
+        values.forEach(search::add);
+        return search.type();
+    }
+
+    /** Returns the values of each column in the first rows, without those that stand for null. */
+    private static List<List<String>> sample(FileBytes bytes, FileHeader header, CsvSourceConfig config)
+            throws IOException {
+        List<List<String>> values = new ArrayList<>();
+        header.columns().names().forEach(name -> values.add(new ArrayList<>()));
+        RowReader reader = header.rows(bytes, config);
+        boolean endIsFinal = FileHeader.endIsFinal(bytes, config);
+        String nullText = config.nullText();
+        long end = reader.offset() + SAMPLE_BYTES_MAX;
+        int rows = 0;
+        for (Row row = reader.next(endIsFinal);
+                row != null && rows++ < SAMPLE_ROWS_MAX && reader.offset() < end;
+                row = reader.next(endIsFinal)) {
+            if (row instanceof Row.Parsed parsed) {
+                String[] cells = parsed.columns();
+                for (int i = 0; i < Math.min(cells.length, values.size()); i++) {
+                    if (cells[i] != null && !cells[i].equals(nullText)) {
+                        values.get(i).add(cells[i]);
+                    }
+                }
             }
         }
+        return values;
     }
 }

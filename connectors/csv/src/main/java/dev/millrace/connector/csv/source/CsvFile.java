@@ -55,9 +55,9 @@ public final class CsvFile implements Closeable {
         if (table == null) {
             this.reader = null;
         } else if (position == null) {
-            this.reader = table.rows(bytes, config, table.valuesOffset(), table.linesBefore());
+            this.reader = table.header().rows(bytes, config);
         } else {
-            this.reader = table.rows(bytes, config, position.offset(), position.line());
+            this.reader = table.header().rows(bytes, config, position.offset(), position.line());
             this.rows = position.rows();
             this.rowsHash = position.rowsHash();
         }
@@ -67,26 +67,20 @@ public final class CsvFile implements Closeable {
      * Opens a file.
      *
      * @param resumeAt null to start at the beginning
-     * @param earlierTypes of columns in files that were read before
      * @throws ConnectException when {@code resumeAt} belongs to another file, or the header does not match the settings
      */
-    public static CsvFile open(
-            Path path, CsvSourceConfig config, @Nullable FilePosition resumeAt, Map<String, FoundType> earlierTypes)
+    public static CsvFile open(Path path, CsvSourceConfig config, @Nullable FilePosition resumeAt, TopicTypes types)
             throws IOException {
         FileBytes bytes = FileBytes.open(path);
         try {
             FileHead head = FileHead.of(bytes);
             FilePosition position = resumeAt;
             if (position != null && !isSame(bytes, head, position)) {
-                if (!config.restartsChangedFile()) {
-                    throw new ConnectException(path + " is not the file that was read up to byte " + position.offset()
-                            + ": its beginning has changed or it is shorter; give the new file another name, reset the"
-                            + " connector's offsets, or set file.changed=restart");
-                }
+                requireRestart(path, config, position);
                 position = null;
             }
             FileTable table =
-                    FileTable.of(path, bytes, head, config, position == null ? null : position.table(), earlierTypes);
+                    FileTable.of(path, bytes, head, config, position == null ? null : position.table(), types);
             return new CsvFile(path, config, bytes, head, table, position);
         } catch (EOFException | ZipException e) {
             bytes.close();
@@ -94,6 +88,15 @@ public final class CsvFile implements Closeable {
         } catch (IOException | RuntimeException e) {
             bytes.close();
             throw e;
+        }
+    }
+
+    /** @throws ConnectException unless the settings let a changed file be read from its beginning */
+    static void requireRestart(Path path, CsvSourceConfig config, FilePosition position) {
+        if (!config.restartsChangedFile()) {
+            throw new ConnectException(path + " is not the file that was read up to byte " + position.offset()
+                    + ": those rows have changed or it is shorter; give the new file another name, reset the"
+                    + " connector's offsets (in a run or copy, with --fresh), or set file.changed=restart");
         }
     }
 
@@ -117,7 +120,12 @@ public final class CsvFile implements Closeable {
                 return false;
             }
             CsvFile file = new CsvFile(
-                    path, config, bytes, head, FileTable.of(path, bytes, head, config, other.table(), Map.of()), null);
+                    path,
+                    config,
+                    bytes,
+                    head,
+                    FileTable.of(path, bytes, head, config, other.table(), TopicTypes.ofFirstRows()),
+                    null);
             while (file.rows < other.rows() && file.next() != null) {
                 // Counts and hashes the rows.
             }
@@ -133,18 +141,18 @@ public final class CsvFile implements Closeable {
         table.numberSettings().forEach(warnings::onNumbersAsText);
         boolean isPlain = table.start()
                 .withTypes(Map.of())
-                .equals(config.tableSearch(table.dialect().charset()).goOn(TableStart.PLAIN));
+                .equals(config.tableSearch(table.header().dialect().charset()).goOn(TableStart.PLAIN));
         boolean hasOtherCharset =
-                !table.dialect().charset().equals(config.csvDialect().charset());
-        if (!isPlain || hasOtherCharset || table.columns().isNumbered()) {
+                !table.header().dialect().charset().equals(config.csvDialect().charset());
+        if (!isPlain || hasOtherCharset || table.header().columns().isNumbered()) {
             char separator = table.start().separator();
             LOG.info(
                     "table found: file={} separator={} lines above={} charset={} columns={}",
                     path,
                     separator == '\t' ? "tab" : separator,
                     table.start().linesAbove(),
-                    table.dialect().charset(),
-                    table.columns().names());
+                    table.header().dialect().charset(),
+                    table.header().columns().names());
         }
         if (!table.start().types().isEmpty()) {
             LOG.info(
@@ -159,8 +167,8 @@ public final class CsvFile implements Closeable {
         if (reader != null) {
             reader.mixedEmptyColumns().stream()
                     .filter(shape()::canBeEmpty)
-                    .forEach(column ->
-                            warnings.onMixedEmptyCells(table().columns().names().get(column)));
+                    .forEach(column -> warnings.onMixedEmptyCells(
+                            table().header().columns().names().get(column)));
         }
     }
 
@@ -207,7 +215,7 @@ public final class CsvFile implements Closeable {
 
     /** Returns whether the file is complete, so that its end is final. */
     public boolean endIsFinal() {
-        return !config.awaitsRows() || !bytes.mayGrow();
+        return FileHeader.endIsFinal(bytes, config);
     }
 
     /** Returns the number of rows up to the last returned one. */

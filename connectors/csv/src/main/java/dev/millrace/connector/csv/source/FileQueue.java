@@ -9,7 +9,6 @@ import dev.millrace.connector.csv.source.offset.FilePosition;
 import dev.millrace.connector.csv.source.offset.KnownFile;
 import dev.millrace.connector.csv.source.offset.KnownFiles;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
-import dev.millrace.connector.csv.source.row.FoundType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +47,7 @@ public final class FileQueue {
     private final ColumnWarnings warnings = new ColumnWarnings(LOG::warn);
     private final RemainingRecords remaining = new RemainingRecords();
     private final Queue<KnownFile> waiting = new ArrayDeque<>();
-    /** The types of columns, which are kept from file to file. */
-    private final Map<String, FoundType> types = new HashMap<>();
+    private final TopicTypes types;
 
     private List<FileLook> lastLooks = List.of();
     private boolean hasSeenFiles;
@@ -66,6 +63,7 @@ public final class FileQueue {
         this.share = share;
         this.store = new KnownFiles(offsets, TaskShare.index(share), TaskShare.count(share));
         this.input = InputFiles.of(config, clock);
+        this.types = TopicTypes.ofInput(config, input, warnings);
         this.contents = new FileContents(config);
         this.register = new FileRegister(config, store, contents);
         this.finished = new FinishedFiles(config.cleanup(), offsets);
@@ -73,7 +71,7 @@ public final class FileQueue {
 
     /** Queues finite files in their order. */
     public void start() throws IOException {
-        register.load().forEach(file -> file.types().forEach(types::putIfAbsent));
+        register.load().forEach(file -> types.putAbsent(file.types()));
         if (config.follow()) {
             return;
         }
@@ -140,7 +138,7 @@ public final class FileQueue {
                     lookAgain();
                     return null;
                 }
-                CsvFile opened = CsvFile.open(file.path(), config, file.position(), types);
+                CsvFile opened = CsvFile.open(file.path(), config, resumeAt(file, look), types);
                 types.putAll(opened.types());
                 return new FileRecords(opened, config, file, look, store::newName, warnings);
             } catch (NoSuchFileException e) {
@@ -157,6 +155,23 @@ public final class FileQueue {
                 }
             }
         }
+        return null;
+    }
+
+    /**
+     * Returns the position to go on from. An edit may lie behind the first bytes, which identify a file, so a finite file that
+     * was modified is compared with all rows that were read of it.
+     */
+    private @Nullable FilePosition resumeAt(KnownFile file, FileLook look) {
+        FilePosition position = file.position();
+        if (position == null
+                || config.follow()
+                || position.rowsHash() == FilePosition.UNKNOWN
+                || file.modifiedMs() == look.modified().toMillis()
+                || contents.repeats(look, file)) {
+            return position;
+        }
+        CsvFile.requireRestart(file.path(), config, position);
         return null;
     }
 

@@ -60,6 +60,9 @@ public final class FileRecords implements Closeable {
     /** Malformed rows that were left out, also by earlier tasks. */
     private long skipped;
 
+    /** The first line of the last record's row. */
+    private long line;
+
     private long recordBytes;
 
     private final @Nullable Delivery delivery;
@@ -215,6 +218,7 @@ public final class FileRecords implements Closeable {
             try {
                 RowShape shape = file.shape();
                 Struct value = shape.value(parsed.columns(), warnings);
+                line = row.line();
                 return new SourceRecord(
                         partition(),
                         offset(false),
@@ -268,6 +272,7 @@ public final class FileRecords implements Closeable {
                 return null;
             }
             case DEAD_LETTER -> {
+                line = row.line();
                 ConnectHeaders headers = new ConnectHeaders();
                 headers.addString(HEADER_FILE, file.path().toString());
                 headers.addLong(HEADER_LINE, row.line());
@@ -316,7 +321,7 @@ public final class FileRecords implements Closeable {
     }
 
     private Map<String, Object> offset(boolean atEnd) {
-        return new RecordOffset(look, file.position(atEnd), skipped, delivery);
+        return new RecordOffset(look, file.position(atEnd), line, skipped, delivery);
     }
 
     private @Nullable FilePosition position(boolean atEnd) {

@@ -1,16 +1,9 @@
 package dev.millrace.connector.csv.source;
 
-import dev.millrace.connector.csv.format.ColumnNames;
-import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.file.FileBytes;
 import dev.millrace.connector.csv.source.file.FileHead;
-import dev.millrace.connector.csv.source.row.FileEncoding;
-import dev.millrace.connector.csv.source.row.FoundType;
-import dev.millrace.connector.csv.source.row.Row;
-import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.RowShape;
-import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
@@ -23,29 +16,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The table in a file: its format and the conversion of its rows.
  *
- * @param start the detected start of the table, stored while the file is read
- * @param dialect with the file's charset and separator
+ * @param start the detected start of the table with its types, stored while the file is read
  * @param numberSettings see {@link ColumnTypes}
- * @param valuesOffset position in the file after the header
- * @param linesBefore physical lines up to there
  */
-record FileTable(
-        TableStart start,
-        CsvDialect dialect,
-        ColumnNames columns,
-        RowShape shape,
-        Map<String, List<String>> numberSettings,
-        long valuesOffset,
-        long linesBefore) {
-
-    /** Four times as many as a spreadsheet has. Each one takes memory in every record, however short the row. */
-    private static final int COLUMNS_MAX = 65_536;
+record FileTable(FileHeader header, TableStart start, RowShape shape, Map<String, List<String>> numberSettings) {
 
     /**
-     * Reads a file up to its first row of values.
+     * Reads a file up to its first row of values, and finds its types.
      *
      * @param known the format detected earlier; null to detect it
-     * @param earlierTypes of columns in files that were read before
      * @return null when the file ends before
      * @throws ConnectException when the header can't be read
      * @throws SettingException when it does not match the settings
@@ -56,85 +35,25 @@ record FileTable(
             FileHead head,
             CsvSourceConfig config,
             @Nullable TableStart known,
-            Map<String, FoundType> earlierTypes)
+            TopicTypes types)
             throws IOException {
-        boolean endIsFinal = !config.awaitsRows() || !bytes.mayGrow();
-        FileEncoding encoding;
-        TableSearch search;
-        TableStart start;
-        try {
-            encoding = head.encoding(config.csvDialect().charset());
-            search = config.tableSearch(encoding.charset());
-            start = known == null ? find(search, bytes, encoding.textOffset(), !endIsFinal) : search.goOn(known);
-        } catch (IllegalArgumentException e) {
-            throw new ConnectException(path + ": " + e.getMessage(), e);
-        }
-        if (start == null) {
+        FileHeader header = FileHeader.read(path, bytes, head, config, known);
+        if (header == null) {
             return null;
         }
-        CsvDialect dialect = search.dialect().withSeparator(start.separator());
-        RowReader reader = rows(bytes, config, dialect, encoding.textOffset(), 0);
-        for (int i = 0; i < start.linesAbove(); i++) {
-            if (!reader.skipLine(endIsFinal)) {
-                return null;
-            }
-        }
-        long offset = reader.offset();
-        long linesBefore = reader.linesBefore();
-        ColumnNames columns;
-        if (config.header().needsFirstRow()) {
-            Row first = reader.next(endIsFinal);
-            if (first == null) {
-                return null;
-            }
-            if (!(first instanceof Row.Parsed parsed)) {
-                throw new ConnectException(path + ":" + first.line() + ": the header can't be read: "
-                        + ((Row.Malformed) first).reason() + "; see the csv.* settings");
-            }
-            if (parsed.columns().length > COLUMNS_MAX) {
-                throw new ConnectException(path + ":" + first.line() + ": the first row has more than " + COLUMNS_MAX
-                        + " columns; check the file's line ends and csv.separator.char");
-            }
-            boolean isHeader = config.header().isHeader(parsed.columns());
-            columns = config.header().names(parsed.columns(), isHeader);
-            if (isHeader) {
-                offset = reader.offset();
-                linesBefore = reader.linesBefore();
-            }
-        } else {
-            columns = config.header().names(null, false);
-        }
+        TableStart start = header.start();
         Map<String, List<String>> numberSettings = Map.of();
         if (!config.findsTypes()) {
             start = start.withTypes(Map.of());
         } else if (start.types().isEmpty()) {
-            RowReader sample = rows(bytes, config, dialect, offset, linesBefore);
-            ColumnTypes found = ColumnTypes.find(sample, endIsFinal, columns, config, earlierTypes);
+            ColumnTypes found = ColumnTypes.find(bytes, header, config, types);
             start = start.withTypes(found.types());
             numberSettings = found.numberSettings();
         }
         try {
-            RowShape shape = config.shape(columns, start.types());
-            return new FileTable(start, dialect, columns, shape, numberSettings, offset, linesBefore);
+            return new FileTable(header, start, config.shape(header.columns(), start.types()), numberSettings);
         } catch (SettingException e) {
             throw new SettingException(e.setting(), path + ": " + e.reason());
         }
-    }
-
-    /** Returns a reader for the rows from a position. */
-    RowReader rows(FileBytes bytes, CsvSourceConfig config, long offset, long line) throws IOException {
-        return rows(bytes, config, dialect, offset, line);
-    }
-
-    private static RowReader rows(FileBytes bytes, CsvSourceConfig config, CsvDialect dialect, long offset, long line)
-            throws IOException {
-        return new RowReader(bytes.from(offset), dialect, config.bufferBytes(), config.rowBytesMax(), offset, line);
-    }
-
-    private static @Nullable TableStart find(TableSearch search, FileBytes bytes, int textOffset, boolean mayGrow)
-            throws IOException {
-        byte[] sample = bytes.read(textOffset, TableSearch.SAMPLE_BYTES_MAX);
-        boolean isWhole = sample.length < TableSearch.SAMPLE_BYTES_MAX;
-        return search.find(sample, isWhole && !mayGrow, isWhole && mayGrow);
     }
 }

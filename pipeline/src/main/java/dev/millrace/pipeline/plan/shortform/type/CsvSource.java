@@ -62,7 +62,7 @@ final class CsvSource implements SourceType {
         }
         draft.set("topic", source.topicName(), endpoint.at("topic"));
         draft.set(DETECTION, "true");
-        draft.set("schema.generation.fine.timestamps", "true");
+        draft.set("schema.generation.exact", "true");
         draft.set("csv.null.field.indicator", "EMPTY_SEPARATORS");
         draft.set("csv.skip.null.rows", "true");
         if (source.follow() != null) {

@@ -6,9 +6,9 @@ import dev.millrace.connector.csv.source.file.FileLook;
 import dev.millrace.connector.csv.source.file.FileOrder;
 import dev.millrace.connector.csv.source.row.FieldSpec;
 import dev.millrace.connector.csv.source.row.FoundType;
-import dev.millrace.connector.csv.source.row.NumberSymbols;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
+import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.util.Comparator;
@@ -175,8 +175,27 @@ public final class CsvSourceConfig {
         return schemas.findsTypes();
     }
 
-    public boolean findsFineTimestamps() {
-        return settings.getBoolean(SchemaSettings.GENERATED_FINE_TIMES);
+    /** Returns whether the types keep all digits, and are found in all files. */
+    public boolean findsExactTypes() {
+        return settings.getBoolean(SchemaSettings.GENERATED_EXACT);
+    }
+
+    /** Starts the search for the type of a column. */
+    public TypeSearch typeSearch(String column) {
+        TypeSearch.Mode mode;
+        if (!findsExactTypes()) {
+            mode = TypeSearch.Mode.PLAIN;
+        } else if (schemas.key().fields().stream().anyMatch(column::equalsIgnoreCase)) {
+            mode = TypeSearch.Mode.EXACT_KEY;
+        } else {
+            mode = follow ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;
+        }
+        return new TypeSearch(column, fields.numberSymbols(""), mode);
+    }
+
+    /** Returns whether a column is read, and the settings leave its type open. */
+    public boolean leavesTypeOpen(String column) {
+        return fields.leavesTypeOpen(column);
     }
 
     /** Returns whether the settings name columns that only a file can confirm, other than those of {@code fields}. */
@@ -198,10 +217,6 @@ public final class CsvSourceConfig {
     /** Returns whether the settings have a format of numbers for a column, or for all. */
     public boolean setsNumberFormat(String column) {
         return fields.setsNumberFormat(column);
-    }
-
-    public NumberSymbols numberSymbols() {
-        return fields.numberSymbols("");
     }
 
     /**
@@ -251,7 +266,21 @@ public final class CsvSourceConfig {
 
     private static SettingException noColumn(String setting, String column, List<String> names) {
         return new SettingException(
-                setting, "there is no field '" + column + "'; the fields are: " + String.join(", ", names));
+                setting, "there is no field '" + column + "'; choose among " + String.join(", ", names));
+    }
+
+    /**
+     * Refuses the settings of a field that none of the files has, if the types are exact. Other configs may serve files of several
+     * layouts.
+     *
+     * @param columns those of all files
+     */
+    public void requireFieldsAmong(List<String> columns) {
+        if (findsExactTypes()
+                && !columns.isEmpty()
+                && settings.getList(Settings.FIELDS).isEmpty()) {
+            FieldNames.requireAmong(given, columns);
+        }
     }
 
     private static MalformedRows malformedRows(AbstractConfig settings) {

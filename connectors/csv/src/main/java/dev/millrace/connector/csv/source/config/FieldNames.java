@@ -35,6 +35,18 @@ final class FieldNames {
         }
     }
 
+    /** @throws SettingException for a setting of a field that is not one of these columns, in any letter case */
+    static void requireAmong(Map<String, String> given, List<String> columns) {
+        for (String key : given.keySet()) {
+            var matcher = Settings.FIELD_SETTING.matcher(key);
+            if (matcher.matches() && columns.stream().noneMatch(matcher.group(1)::equalsIgnoreCase)) {
+                throw new SettingException(
+                        key,
+                        "there is no field '" + matcher.group(1) + "'; choose among " + String.join(", ", columns));
+            }
+        }
+    }
+
     /** Returns the setting with the smallest distance. */
     private static String nearest(String key) {
         String prefix = key.substring(0, key.lastIndexOf('.') + 1);

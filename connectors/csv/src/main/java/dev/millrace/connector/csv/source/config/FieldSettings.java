@@ -79,7 +79,7 @@ final class FieldSettings {
         if (found == null) {
             return new FieldSpec(column, column, FieldType.STRING, nullsByDefault, null, "", nullsByDefault);
         }
-        FieldType type = found.fieldType(times.zone(), numberSymbols(""));
+        FieldType type = found.fieldType(column, times.zone(), numberSymbols(""));
         return new FieldSpec(
                 column, column, type, nullsByDefault || isNullWhenEmpty(column, type), null, "", nullsByDefault);
     }
@@ -97,7 +97,7 @@ final class FieldSettings {
         boolean hasType = given.containsKey(prefix + "type") || given.containsKey(prefix + "format");
         FieldType type = found == null || hasType
                 ? type(prefix, settings.getString(prefix + "type"))
-                : found.fieldType(times.zone(), numberSymbols(prefix));
+                : found.fieldType(settingsName, times.zone(), numberSymbols(prefix));
         FieldSpec spec = new FieldSpec(
                 name,
                 column == null ? name : column,
@@ -151,11 +151,16 @@ final class FieldSettings {
         }
     }
 
-    /** Returns whether the settings leave both the type of a column and the format of its numbers open, and a field reads it. */
-    boolean leavesNumbersOpen(String column) {
+    /** Returns whether a field reads a column, and the settings leave its type open. */
+    boolean leavesTypeOpen(String column) {
         boolean isRead =
                 !fieldsOf(column).isEmpty() || settings.getList(Settings.FIELDS).isEmpty();
-        return isRead && !setsNumberFormat() && !sets(column, "type");
+        return isRead && !sets(column, "type");
+    }
+
+    /** Returns whether the settings leave the format of numbers open too. */
+    boolean leavesNumbersOpen(String column) {
+        return leavesTypeOpen(column) && !setsNumberFormat();
     }
 
     boolean setsNumberFormat(String column) {

@@ -167,12 +167,13 @@ public final class InputFiles {
     private String nothingIn(String entry) {
         Path path = path(entry);
         if (Files.isDirectory(path)) {
-            return "no file in " + path + " has a name that input.file.pattern=" + nameInFolder + " matches";
+            return "no file in " + path + " has a name that input.file.pattern=" + nameInFolder
+                    + " matches; name the files, or change that setting";
         }
         if (Glob.isGlob(entry)) {
-            return "no file matches " + path;
+            return "no file matches " + path + "; check the pattern";
         }
-        return "no such file or folder: " + path
+        return "no such file or folder: " + path + "; check the path"
                 + (entries.size() > 1 ? "; a comma that is part of a name is written \\," : "");
     }
 

@@ -9,7 +9,7 @@ public final class SchemaSettings {
     static final String VALUE_SCHEMA = "value.schema";
     static final String KEY_SCHEMA = "key.schema";
     public static final String GENERATION = "schema.generation.enabled";
-    static final String GENERATED_FINE_TIMES = "schema.generation.fine.timestamps";
+    static final String GENERATED_EXACT = "schema.generation.exact";
     static final String GENERATED_KEY_FIELDS = "schema.generation.key.fields";
     static final String GENERATED_KEY_NAME = "schema.generation.key.name";
     static final String GENERATED_VALUE_NAME = "schema.generation.value.name";
@@ -39,11 +39,11 @@ public final class SchemaSettings {
                         ConfigDef.Importance.MEDIUM,
                         "Whether fields without a type get the type that the first rows of the file have.")
                 .define(
-                        GENERATED_FINE_TIMES,
+                        GENERATED_EXACT,
                         ConfigDef.Type.BOOLEAN,
                         false,
                         ConfigDef.Importance.LOW,
-                        "With schema.generation.enabled, whether finer times than milliseconds get timestamp(6) or timestamp(9).")
+                        "With schema.generation.enabled, whether the types fit all files and keep all digits: decimals, and times finer than milliseconds.")
                 .define(
                         GENERATED_KEY_FIELDS,
                         ConfigDef.Type.LIST,

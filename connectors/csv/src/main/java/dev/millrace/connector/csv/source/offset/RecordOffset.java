@@ -14,18 +14,21 @@ public final class RecordOffset extends AbstractMap<String, Object> {
 
     private final FileLook file;
     private final FilePosition position;
+    private final long line;
     private final long skipped;
     private final @Nullable Delivery delivery;
 
     /**
      * Creates an offset.
      *
+     * @param line the first line of the record's row
      * @param skipped malformed rows up to there that were left out
      * @param delivery of the file's records; null when nothing waits for them
      */
-    public RecordOffset(FileLook file, FilePosition position, long skipped, @Nullable Delivery delivery) {
+    public RecordOffset(FileLook file, FilePosition position, long line, long skipped, @Nullable Delivery delivery) {
         this.file = file;
         this.position = position;
+        this.line = line;
         this.skipped = skipped;
         this.delivery = delivery;
     }
@@ -45,5 +48,11 @@ public final class RecordOffset extends AbstractMap<String, Object> {
     @Override
     public Set<Map.Entry<String, Object>> entrySet() {
         return KnownFile.toOffset(file, position, skipped).entrySet();
+    }
+
+    /** Returns the place of the row, for the messages of a runtime about its record. */
+    @Override
+    public String toString() {
+        return file.path() + ":" + line;
     }
 }

@@ -37,6 +37,15 @@ public final class ColumnWarnings {
         warn(column, "stays text; if its values are numbers, set " + String.join(" or ", settings));
     }
 
+    /** Warns of the one value that keeps a column from having a type. */
+    public void onTextAmongValues(String column, String place) {
+        warn(
+                column,
+                "is text because of " + place
+                        + "; if that value stands for null, set csv.null.value to it, or else choose" + " with field."
+                        + column + ".type");
+    }
+
     private void warn(String column, String text) {
         out.accept(Printable.line("Column '" + column + "' " + text));
     }

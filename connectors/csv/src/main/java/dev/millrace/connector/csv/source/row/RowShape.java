@@ -34,7 +34,7 @@ public final class RowShape {
     private static final int LIST_BYTES_PER_CHARACTER = 32;
 
     private final int columnCount;
-    private final int columnCountMin;
+    private final ColumnNames columnNames;
     private final Schema valueSchema;
     private final FieldSpec[] specs;
     private final Field[] fields;
@@ -67,7 +67,7 @@ public final class RowShape {
             @Nullable String timestampField,
             @Nullable String nullText) {
         this.columnCount = columnNames.names().size();
-        this.columnCountMin = columnNames.countMin();
+        this.columnNames = columnNames;
         this.specs = specs.toArray(new FieldSpec[0]);
         this.columns = new int[specs.size()];
         this.keepsText = new boolean[specs.size()];
@@ -160,17 +160,12 @@ public final class RowShape {
         return inexact.value();
     }
 
-    /** A separator too many or too few at the end says nothing, as long as no value is without a name or a name without one. */
     private String[] fitted(String[] row) throws MalformedRowException {
-        int filled = row.length;
-        while (filled > columnCount && (row[filled - 1] == null || row[filled - 1].isBlank())) {
-            filled--;
-        }
-        if (filled > columnCount || filled < columnCountMin) {
+        if (!columnNames.fits(row)) {
             throw new MalformedRowException("has " + row.length + " columns instead of " + columnCount + hint(row));
         }
         String[] fitted = Arrays.copyOf(row, columnCount);
-        Arrays.fill(fitted, Math.min(filled, columnCount), columnCount, "");
+        Arrays.fill(fitted, Math.min(row.length, columnCount), columnCount, "");
         return fitted;
     }
 

@@ -1,31 +1,30 @@
 package dev.millrace.connector.csv.source.row;
 
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds the type of a column in its first values. What could be a code instead of a number stays text, and so does a date that
- * can be read in two ways.
+ * Finds the type of a column, one value at a time. Values that could be codes instead of numbers stay text, and so do dates that
+ * can be read in two ways. One thread.
  */
 public final class TypeSearch {
 
-    /** More values are not compared with all formats of dates. */
-    private static final int VALUES_MAX = 1000;
+    /** The types that a search chooses among. */
+    public enum Mode {
+        /** Fractions are floats, and times have milliseconds. */
+        PLAIN,
+        /** Each value keeps its digits. */
+        EXACT,
+        /** The same, for values that are only the beginning of the input. */
+        EXACT_GROWING,
+        /** The same, and different texts such as 1.1 and 1.10 stay different. */
+        EXACT_KEY
+    }
 
-    private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
-    private static final Pattern FRACTION = Pattern.compile("-?[0-9]+(\\.[0-9]+([eE][-+]?[0-9]+)?)?");
-    /** Dates contain a separator. Without one they could be any number. */
-    private static final Pattern ISO_LIKE = Pattern.compile("[0-9]{4}[-/].*");
-
-    private static final Pattern WITH_TIME = Pattern.compile("[-/0-9]+[Tt ]");
-
-    private static final Pattern NANOSECONDS = Pattern.compile(":[0-9]{2}[.,][0-9]{6}0*[1-9]");
-    private static final Pattern MICROSECONDS = Pattern.compile(":[0-9]{2}[.,][0-9]{3}0*[1-9]");
+    /** A plain search compares no more values with the formats of dates. */
+    private static final int TIMES_MAX = 1000;
 
     private static final int CODE_LENGTH_MIN = 9;
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
@@ -51,172 +50,76 @@ public final class TypeSearch {
             "barcode",
             "ssn");
 
-    private static final List<String> DATES =
-            List.of("d/M/yyyy", "M/d/yyyy", "d.M.yyyy", "d-M-yyyy", "M-d-yyyy", "d MMM yyyy");
-    private static final List<String> TIMES = List.of("H:mm", "H:mm:ss", "h:mm a", "h:mm:ss a");
-    /** As Twitter and mail programs write it. */
-    private static final List<String> OTHER_TIMES =
-            List.of("EEE MMM d HH:mm:ss Z yyyy", "EEE, d MMM yyyy HH:mm:ss Z", "EEE, d MMM yyyy HH:mm:ss z");
+    private final String column;
+    private final Mode mode;
+    private final NumberSearch numbers;
+    private final TimeSearch times = new TimeSearch();
 
-    private record NumberFormat(NumberSymbols symbols, String settings) {}
+    private boolean areBooleans = true;
+    private boolean areNumbers = true;
+    private boolean areTimes = true;
+    private long count;
 
-    private static final NumberFormat THOUSANDS_POINT =
-            new NumberFormat(new NumberSymbols(',', '.'), "csv.decimal.char=, and csv.thousands.char=.");
+    /** The length that all values have; 0 if they differ. */
+    private int length;
 
-    private static final List<NumberFormat> DECIMAL_COMMA = List.of(
-            new NumberFormat(new NumberSymbols(',', NumberSymbols.NONE), "csv.decimal.char=,"),
-            THOUSANDS_POINT,
-            new NumberFormat(new NumberSymbols(',', ' '), "csv.decimal.char=, and csv.thousands.char=32"));
+    public TypeSearch(String column, NumberSymbols symbols, Mode mode) {
+        this.column = column;
+        this.mode = mode;
+        this.numbers = new NumberSearch(symbols);
+    }
 
-    /** Common formats, by their decimal separator. */
-    private static final List<List<NumberFormat>> OTHER_NUMBERS = List.of(
-            DECIMAL_COMMA,
-            List.of(
-                    new NumberFormat(new NumberSymbols('.', ','), "csv.thousands.char=,"),
-                    new NumberFormat(new NumberSymbols('.', '\''), "csv.thousands.char='")));
+    /** Notes a cell that does not stand for null. */
+    public void add(String cell) {
+        String text = isText() ? "" : cell.strip();
+        if (text.isEmpty()) {
+            return;
+        }
+        length = ++count == 1 || length == text.length() ? text.length() : 0;
+        areBooleans = areBooleans && (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
+        areNumbers = areNumbers && numbers.add(text);
+        if (areBooleans || areNumbers) {
+            areTimes = false;
+        } else if (mode == Mode.PLAIN && count > TIMES_MAX) {
+            times.addUnchecked(text);
+        } else {
+            areTimes = areTimes && times.add(text);
+        }
+    }
 
-    private TypeSearch() {}
+    /** Returns whether the column is text, whatever values follow. */
+    public boolean isText() {
+        return !areBooleans && !areNumbers && !areTimes;
+    }
 
-    /**
-     * Finds the type.
-     *
-     * @param column its name
-     * @param values without those that stand for null
-     */
-    public static FoundType find(String column, List<String> values, NumberSymbols symbols) {
-        List<String> filled = filled(values);
-        if (filled.isEmpty()) {
+    /** Returns the number of values, up to the first one that has made the column text. */
+    public long count() {
+        return count;
+    }
+
+    public FoundType type() {
+        if (count == 0 || isText()) {
             return FoundType.TEXT;
         }
-        if (filled.stream().allMatch(text -> text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"))) {
+        if (areBooleans) {
             return FoundType.BOOLEAN;
         }
-        FoundType number = number(filled, symbols);
-        if (!number.equals(FoundType.TEXT)) {
-            return isCode(column, filled) ? FoundType.TEXT : number;
+        if (areTimes) {
+            return mode == Mode.PLAIN ? times.type() : times.exactType();
         }
-        return time(filled);
+        if (mode == Mode.PLAIN) {
+            // Long numbers of one length are names of things, such as phone numbers.
+            boolean areCodes = isNameOfCode(column) || (numbers.areWhole() && length >= CODE_LENGTH_MIN);
+            return areCodes ? FoundType.TEXT : numbers.type();
+        }
+        FoundType type = numbers.exactType(mode != Mode.EXACT_GROWING);
+        boolean mayMergeKeys =
+                mode == Mode.EXACT_KEY && (type.equals(FoundType.DECIMAL) || type.equals(FoundType.FRACTION));
+        return mayMergeKeys || (numbers.areWhole() && isNameOfCode(column)) ? FoundType.TEXT : type;
     }
 
-    /** Returns a timestamp with as many digits after the second as the values have, and any other type as it is. */
-    public static FoundType withAllDigits(FoundType type, List<String> values) {
-        if (!type.name().equals("timestamp") || values.stream().noneMatch(MICROSECONDS.asPredicate())) {
-            return type;
-        }
-        boolean hasNanos = values.stream().anyMatch(NANOSECONDS.asPredicate());
-        return new FoundType(hasNanos ? "timestamp(9)" : "timestamp(6)", type.format());
-    }
-
-    private static FoundType number(List<String> values, NumberSymbols symbols) {
-        boolean areWhole = true;
-        for (String text : values) {
-            String plain;
-            try {
-                plain = symbols.plain(text);
-            } catch (NumberFormatException e) {
-                return FoundType.TEXT;
-            }
-            if (!FRACTION.matcher(plain).matches() || !FoundType.keepsText(plain)) {
-                return FoundType.TEXT;
-            }
-            areWhole &= WHOLE.matcher(plain).matches();
-        }
-        return areWhole ? FoundType.WHOLE : FoundType.FRACTION;
-    }
-
-    /** Returns whether numbers are names of things, such as phone numbers: long ones that all have the same length. */
-    private static boolean isCode(String column, List<String> numbers) {
-        boolean isNamedSo = Arrays.stream(BETWEEN_WORDS.split(column))
+    static boolean isNameOfCode(String column) {
+        return Arrays.stream(BETWEEN_WORDS.split(column))
                 .anyMatch(word -> CODES.contains(word.toLowerCase(Locale.ROOT)));
-        int length = numbers.get(0).length();
-        return isNamedSo
-                || (length >= CODE_LENGTH_MIN
-                        && numbers.stream()
-                                .allMatch(text -> text.length() == length
-                                        && WHOLE.matcher(text).matches()));
-    }
-
-    /**
-     * Returns the settings with which values are numbers, although they are text in the default format. Returns several
-     * where the values leave it open, as 1,234 does.
-     */
-    public static List<String> numberSettings(String column, List<String> values) {
-        List<String> filled = filled(values);
-        if (filled.isEmpty()
-                || isCode(column, filled)
-                || !number(filled, NumberSymbols.PLAIN).equals(FoundType.TEXT)) {
-            return List.of();
-        }
-        // The first format of each decimal separator that fits is the simplest.
-        return OTHER_NUMBERS.stream()
-                .flatMap(formats -> formats.stream()
-                        .filter(format -> !number(filled, format.symbols()).equals(FoundType.TEXT))
-                        .limit(1))
-                .map(NumberFormat::settings)
-                .toList();
-    }
-
-    /** Returns whether values can be read as numbers with a decimal comma. */
-    public static boolean hasDecimalCommas(List<String> values) {
-        List<String> filled = filled(values);
-        return filled.stream().anyMatch(text -> text.contains(","))
-                && DECIMAL_COMMA.stream()
-                        .anyMatch(format -> number(filled, format.symbols()).equals(FoundType.FRACTION));
-    }
-
-    /**
-     * Returns the settings for both readings of fractions whose points could all separate thousands, as in 1.500. Returns
-     * none for other values.
-     */
-    public static List<String> pointSettings(List<String> values) {
-        List<String> filled = filled(values);
-        boolean isOpen = number(filled, THOUSANDS_POINT.symbols()).equals(FoundType.WHOLE)
-                && number(filled, NumberSymbols.PLAIN).equals(FoundType.FRACTION);
-        return isOpen ? List.of(THOUSANDS_POINT.settings(), "csv.decimal.char=.") : List.of();
-    }
-
-    private static List<String> filled(List<String> values) {
-        return values.stream()
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
-                .toList();
-    }
-
-    private static FoundType time(List<String> all) {
-        List<String> values = all.subList(0, Math.min(all.size(), VALUES_MAX));
-        if (values.stream().allMatch(text -> ISO_LIKE.matcher(text).matches()) && fits(TimeFormat.ISO_8601, values)) {
-            boolean areDates =
-                    all.stream().noneMatch(text -> WITH_TIME.matcher(text).lookingAt());
-            return new FoundType(areDates ? "date" : "timestamp", null);
-        }
-        List<FoundType> fitting = new ArrayList<>();
-        for (String date : DATES) {
-            addFitting("date", date, values, fitting);
-            for (String time : TIMES) {
-                addFitting("timestamp", date + " " + time, values, fitting);
-            }
-        }
-        for (String format : OTHER_TIMES) {
-            addFitting("timestamp", format, values, fitting);
-        }
-        return fitting.size() == 1 ? fitting.get(0) : FoundType.TEXT;
-    }
-
-    private static void addFitting(String type, String format, List<String> values, List<FoundType> fitting) {
-        if (fits(format, values)) {
-            fitting.add(new FoundType(type, format));
-        }
-    }
-
-    private static boolean fits(String format, List<String> values) {
-        TimeFormat time = TimeFormat.of(format, ZoneOffset.UTC);
-        for (String text : values) {
-            try {
-                time.read(text);
-            } catch (MalformedRowException e) {
-                return false;
-            }
-        }
-        return true;
     }
 }

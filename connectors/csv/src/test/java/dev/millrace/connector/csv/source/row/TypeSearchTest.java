@@ -13,8 +13,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TypeSearchTest {
 
     private static String find(String column, String values) {
-        List<String> all = Arrays.asList(values.split("\\|"));
-        return TypeSearch.find(column, all, NumberSymbols.PLAIN).toString();
+        return find(column, values, NumberSymbols.PLAIN, TypeSearch.Mode.PLAIN);
+    }
+
+    private static String find(String column, String values, NumberSymbols symbols, TypeSearch.Mode mode) {
+        TypeSearch search = new TypeSearch(column, symbols, mode);
+        Arrays.stream(values.split("\\|")).forEach(search::add);
+        return search.type().toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            EXACT         ; 12.50|-0.30                     ; decimal(2)
+            EXACT         ; 12.5|7|0.25                     ; decimal
+            EXACT         ; 1.5|2.5                         ; decimal
+            EXACT         ; 12345678901234567.89|0.10       ; decimal
+            EXACT         ; 1|9223372036854775807           ; int64
+            EXACT         ; 1700000000|1700000001           ; int64
+            EXACT         ; 1|9223372036854775808           ; decimal
+            EXACT         ; 1234567890123456789012345678901 ; string
+            EXACT         ; 0.30000000000000004|0.5         ; float64
+            EXACT         ; 1e-05|0.5                       ; float64
+            EXACT         ; 12E5|1                          ; string
+            EXACT         ; 1.0e-400                        ; string
+            EXACT         ; 1.50|01.50                      ; string
+            EXACT         ; 1.|2                            ; string
+            EXACT         ; 2024-03-01 10:00:00.0000000001  ; string
+            EXACT_GROWING ; 12.50                           ; decimal
+            EXACT_KEY     ; 1.1|1.10                        ; string
+            EXACT_KEY     ; 1|2                             ; int64
+            """)
+    void finds_types_that_keep_all_digits(TypeSearch.Mode mode, String values, String type) {
+        assertThat(find("c", values, NumberSymbols.PLAIN, mode)).isEqualTo(type);
     }
 
     @ParameterizedTest
@@ -69,18 +99,21 @@ class TypeSearchTest {
     @Test
     void reads_numbers_with_the_symbols_of_the_settings() {
         NumberSymbols german = new NumberSymbols(',', '.');
-        assertThat(TypeSearch.find("c", List.of("1.234,5", "7"), german)).isEqualTo(FoundType.FRACTION);
+        assertThat(find("c", "1.234,5|7", german, TypeSearch.Mode.PLAIN)).isEqualTo("float64");
     }
 
     @Test
     void makes_types_that_refuse_what_they_would_change() throws MalformedRowException {
-        FieldType whole = FoundType.WHOLE.fieldType(ZoneOffset.UTC, NumberSymbols.PLAIN);
+        FieldType whole = FoundType.WHOLE.fieldType("id", ZoneOffset.UTC, NumberSymbols.PLAIN);
         assertThat(whole.value(whole.schema(false), "12")).isEqualTo(12L);
         assertThat(whole.value(whole.schema(false), "12.0")).isEqualTo(12L);
         assertThatThrownBy(() -> whole.value(whole.schema(false), "007"))
-                .hasMessage("would lose digits as int64, the type of the first rows; field.NAME.type sets another");
+                .hasMessage(
+                        "would lose digits as int64, the type of the first rows (field.id.type=string would hold it)");
         assertThatThrownBy(() -> whole.value(whole.schema(false), "A7"))
-                .hasMessage("is no int64, the type of the first rows; field.NAME.type sets another");
+                .hasMessage("is no int64, the type of the first rows (field.id.type=string would hold it)");
+        assertThatThrownBy(() -> whole.value(whole.schema(false), "1.5"))
+                .hasMessage("is no int64, the type of the first rows (field.id.type=decimal would hold it)");
     }
 
     @ParameterizedTest
@@ -94,6 +127,7 @@ class TypeSearchTest {
             Lee, Ann    ; []
             """)
     void names_the_settings_for_numbers_in_another_format(String values, String settings) {
-        assertThat(TypeSearch.numberSettings("c", List.of(values.split("\\|")))).hasToString(settings);
+        assertThat(NumberFormats.numberSettings("c", List.of(values.split("\\|"))))
+                .hasToString(settings);
     }
 }

@@ -1,0 +1,116 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.csv.format.CsvDialect;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.file.FileBytes;
+import dev.millrace.connector.csv.source.file.FileHead;
+import dev.millrace.connector.csv.source.row.FileEncoding;
+import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.TableSearch;
+import dev.millrace.connector.csv.source.row.TableStart;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format and the columns of a file.
+ *
+ * @param start has types only if it was stored with them
+ * @param dialect with the file's charset and separator
+ * @param valuesOffset position in the file after the header
+ * @param linesBefore physical lines up to there
+ */
+record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, long valuesOffset, long linesBefore) {
+
+    /** Four times as many as a spreadsheet has. Each one takes memory in every record, however short the row. */
+    private static final int COLUMNS_MAX = 65_536;
+
+    /**
+     * Reads a file up to its first row of values.
+     *
+     * @param known the format detected earlier; null to detect it
+     * @return null when the file ends before
+     * @throws ConnectException when the header can't be read
+     */
+    static @Nullable FileHeader read(
+            Path path, FileBytes bytes, FileHead head, CsvSourceConfig config, @Nullable TableStart known)
+            throws IOException {
+        boolean endIsFinal = endIsFinal(bytes, config);
+        FileEncoding encoding;
+        TableSearch search;
+        TableStart start;
+        try {
+            encoding = head.encoding(config.csvDialect().charset());
+            search = config.tableSearch(encoding.charset());
+            start = known == null ? find(search, bytes, encoding.textOffset(), !endIsFinal) : search.goOn(known);
+        } catch (IllegalArgumentException e) {
+            throw new ConnectException(path + ": " + e.getMessage(), e);
+        }
+        if (start == null) {
+            return null;
+        }
+        CsvDialect dialect = search.dialect().withSeparator(start.separator());
+        RowReader reader = rows(bytes, config, dialect, encoding.textOffset(), 0);
+        for (int i = 0; i < start.linesAbove(); i++) {
+            if (!reader.skipLine(endIsFinal)) {
+                return null;
+            }
+        }
+        long offset = reader.offset();
+        long linesBefore = reader.linesBefore();
+        ColumnNames columns;
+        if (config.header().needsFirstRow()) {
+            Row first = reader.next(endIsFinal);
+            if (first == null) {
+                return null;
+            }
+            if (!(first instanceof Row.Parsed parsed)) {
+                throw new ConnectException(path + ":" + first.line() + ": the header can't be read: "
+                        + ((Row.Malformed) first).reason() + "; see the csv.* settings");
+            }
+            if (parsed.columns().length > COLUMNS_MAX) {
+                throw new ConnectException(path + ":" + first.line() + ": the first row has more than " + COLUMNS_MAX
+                        + " columns; check the file's line ends and csv.separator.char");
+            }
+            boolean isHeader = config.header().isHeader(parsed.columns());
+            columns = config.header().names(parsed.columns(), isHeader);
+            if (isHeader) {
+                offset = reader.offset();
+                linesBefore = reader.linesBefore();
+            }
+        } else {
+            columns = config.header().names(null, false);
+        }
+        return new FileHeader(start, dialect, columns, offset, linesBefore);
+    }
+
+    /** Returns whether a file is complete. */
+    static boolean endIsFinal(FileBytes bytes, CsvSourceConfig config) {
+        return !config.awaitsRows() || !bytes.mayGrow();
+    }
+
+    /** Returns a reader for all rows of values. */
+    RowReader rows(FileBytes bytes, CsvSourceConfig config) throws IOException {
+        return rows(bytes, config, valuesOffset, linesBefore);
+    }
+
+    /** Returns a reader for the rows from a position. */
+    RowReader rows(FileBytes bytes, CsvSourceConfig config, long offset, long line) throws IOException {
+        return rows(bytes, config, dialect, offset, line);
+    }
+
+    private static RowReader rows(FileBytes bytes, CsvSourceConfig config, CsvDialect dialect, long offset, long line)
+            throws IOException {
+        return new RowReader(bytes.from(offset), dialect, config.bufferBytes(), config.rowBytesMax(), offset, line);
+    }
+
+    private static @Nullable TableStart find(TableSearch search, FileBytes bytes, int textOffset, boolean mayGrow)
+            throws IOException {
+        byte[] sample = bytes.read(textOffset, TableSearch.SAMPLE_BYTES_MAX);
+        boolean isWhole = sample.length < TableSearch.SAMPLE_BYTES_MAX;
+        return search.find(sample, isWhole && !mayGrow, isWhole && mayGrow);
+    }
+}

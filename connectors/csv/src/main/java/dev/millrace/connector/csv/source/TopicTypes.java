@@ -1,0 +1,53 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.config.InputFiles;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.FoundType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Owns the types of the columns that a task has written, which stay the same from file to file. One thread at a time. */
+public final class TopicTypes {
+
+    private final Map<String, FoundType> types = new HashMap<>();
+    private final Function<List<String>, Map<String, FoundType>> survey;
+
+    private TopicTypes(Function<List<String>, Map<String, FoundType>> survey) {
+        this.survey = survey;
+    }
+
+    /** Returns types for which a new column's first rows decide. */
+    public static TopicTypes ofFirstRows() {
+        return new TopicTypes(columns -> Map.of());
+    }
+
+    /** Returns types for which all files of the input decide, if the settings ask for exact ones. */
+    public static TopicTypes ofInput(CsvSourceConfig config, InputFiles input, ColumnWarnings warnings) {
+        return config.findsExactTypes()
+                ? new TopicTypes(columns -> new TypeSurvey(config, columns, warnings).of(input.listPresent()))
+                : ofFirstRows();
+    }
+
+    /** Returns the types of those columns that have one. */
+    Map<String, FoundType> of(List<String> columns) {
+        Map<String, FoundType> known = new HashMap<>();
+        columns.forEach(column -> known.compute(column, (name, none) -> types.get(name)));
+        return known;
+    }
+
+    /** Searches the input for the types of new columns. The result lacks a column in which no value was found. */
+    Map<String, FoundType> survey(List<String> columns) {
+        return survey.apply(columns);
+    }
+
+    void putAll(Map<String, FoundType> found) {
+        types.putAll(found);
+    }
+
+    void putAbsent(Map<String, FoundType> found) {
+        found.forEach(types::putIfAbsent);
+    }
+}

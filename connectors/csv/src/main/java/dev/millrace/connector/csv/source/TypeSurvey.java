@@ -1,0 +1,127 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.file.FileBytes;
+import dev.millrace.connector.csv.source.file.FileHead;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.TypeSearch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads files ahead of their records, and finds the types that hold all values of some columns. One thread, one use. */
+final class TypeSurvey {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TypeSurvey.class);
+
+    /** The first record waits for the survey, and so does a task's stop. So much takes a few seconds. */
+    private static final long BYTES_MAX = 100_000_000;
+
+    /** Text after fewer values of a type is no surprise. */
+    private static final int VALUES_BEFORE_WARNING = 10;
+
+    private record Column(int index, String name, TypeSearch search) {}
+
+    private final CsvSourceConfig config;
+    private final ColumnWarnings warnings;
+    private final @Nullable String nullText;
+    private final Map<String, TypeSearch> searches = new HashMap<>();
+    private long bytesLeft = BYTES_MAX;
+
+    TypeSurvey(CsvSourceConfig config, List<String> columns, ColumnWarnings warnings) {
+        this.config = config;
+        this.warnings = warnings;
+        this.nullText = config.nullText();
+        columns.stream()
+                .filter(config::leavesTypeOpen)
+                .forEach(column -> searches.put(column, config.typeSearch(column)));
+    }
+
+    /** Returns the types of the columns that have a value in these files. */
+    Map<String, FoundType> of(List<Path> files) {
+        for (int i = 0; i < files.size() && bytesLeft > 0; i++) {
+            Path file = files.get(i);
+            try (FileBytes bytes = FileBytes.open(file)) {
+                FileHeader header = FileHeader.read(file, bytes, FileHead.of(bytes), config, null);
+                if (header != null) {
+                    read(file, bytes, header);
+                }
+            } catch (IOException | ConnectException e) {
+                // The task reports it when it reaches the file.
+                LOG.debug("can't look for types: file={} error={}", file, e.toString());
+            }
+        }
+        Map<String, FoundType> types = new HashMap<>();
+        searches.forEach((column, search) -> {
+            if (search.count() > 0) {
+                types.put(column, search.type());
+            }
+        });
+        return types;
+    }
+
+    private void read(Path file, FileBytes bytes, FileHeader header) throws IOException {
+        Column[] open = undecided(header.columns());
+        boolean endIsFinal = FileHeader.endIsFinal(bytes, config);
+        RowReader reader = header.rows(bytes, config);
+        long start = reader.offset();
+        try {
+            while (open.length > 0 && reader.offset() - start < bytesLeft) {
+                Row row = reader.next(endIsFinal);
+                if (row == null) {
+                    return;
+                }
+                if (row instanceof Row.Parsed parsed
+                        && header.columns().fits(parsed.columns())
+                        && add(file, parsed, open)) {
+                    open = undecided(header.columns());
+                }
+            }
+        } finally {
+            bytesLeft -= reader.offset() - start;
+        }
+    }
+
+    private Column[] undecided(ColumnNames columns) {
+        List<String> names = columns.names();
+        List<Column> open = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            TypeSearch search = searches.get(names.get(i));
+            if (search != null && !search.isText()) {
+                open.add(new Column(i, names.get(i), search));
+            }
+        }
+        return open.toArray(new Column[0]);
+    }
+
+    /** Returns whether the row has made a column text. */
+    private boolean add(Path file, Row.Parsed row, Column[] open) {
+        String[] cells = row.columns();
+        boolean hasDecided = false;
+        for (Column column : open) {
+            String cell = column.index() < cells.length ? cells[column.index()] : null;
+            if (cell == null || cell.equals(nullText)) {
+                continue;
+            }
+            column.search().add(cell);
+            if (column.search().isText()) {
+                hasDecided = true;
+                if (column.search().count() > VALUES_BEFORE_WARNING) {
+                    warnings.onTextAmongValues(column.name(), file + ":" + row.line());
+                }
+            }
+        }
+        return hasDecided;
+    }
+}
