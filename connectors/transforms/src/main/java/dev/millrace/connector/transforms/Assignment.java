@@ -1,11 +1,14 @@
 package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.NullValue;
+import dev.millrace.connector.values.Fields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -26,6 +29,7 @@ final class Assignment {
     private final @Nullable Schema type;
     private final Expression expression;
     private final ResultValues values;
+    private final NumberResults numbers;
 
     /** The expression, if it only names a field. That field is copied with its schema. */
     private final @Nullable RecordPath copied;
@@ -43,23 +47,24 @@ final class Assignment {
         this.type = declared == null ? FIXED_TYPES.get(target.root()) : declared;
         this.expression = new Expression(expression, type != null && ResultSchemas.isTime(type));
         this.values = new ResultValues(target);
+        this.numbers = new NumberResults(this.expression);
         this.copied = type == null ? RecordPath.find(expression).orElse(null) : null;
     }
 
-    <R extends ConnectRecord<R>> R apply(R record, boolean propagatesNulls) {
+    <R extends ConnectRecord<R>> R apply(R record, boolean sqlRules) {
         if (record.value() == null && target.root().equals("value")) {
             return record;
         }
         try {
-            return result(record, propagatesNulls)
-                    .map(data -> set(record, data))
+            return result(record, sqlRules)
+                    .map(data -> set(record, sqlRules ? apartFromKey(record, data) : data))
                     .orElse(record);
         } catch (DataException e) {
             throw new DataException(target + ": " + e.getMessage(), e);
         }
     }
 
-    private Optional<SchemaAndValue> result(ConnectRecord<?> record, boolean propagatesNulls) {
+    private Optional<SchemaAndValue> result(ConnectRecord<?> record, boolean sqlRules) {
         boolean withSchema = needsSchema(record);
         if (copied != null && copied.whole(record).value() != null) {
             SchemaAndValue field = copied.read(record);
@@ -67,16 +72,28 @@ final class Assignment {
                 return Optional.of(field);
             }
         }
-        return expression.evaluate(record, propagatesNulls).flatMap(result -> {
-            boolean isNull = result instanceof NullValue || result instanceof NullOperands.Unknown;
+        if (sqlRules && type == null && record.value() instanceof Struct value) {
+            Field field = expression.field(value.schema());
+            if (field != null && withSchema) {
+                return Optional.of(new SchemaAndValue(field.schema(), Fields.value(value, field)));
+            }
+        }
+        return expression.evaluate(record, sqlRules).flatMap(result -> {
+            boolean isNull = result instanceof NullValue;
             if (isNull && (target.names().isEmpty() || !target.isInKeyOrValue())) {
                 return Optional.of(SchemaAndValue.NULL);
             }
             SchemaAndValue field = target.read(record);
             Schema before = field == null ? null : field.schema();
-            if (isNull && propagatesNulls) {
+            Schema number = sqlRules && type == null && withSchema ? numbers.schema(record, result, before) : null;
+            if (number != null) {
+                last = number;
+                return Optional.of(
+                        new SchemaAndValue(number, isNull ? null : values.of(numbers.rounded(result, number), number)));
+            }
+            if (isNull && sqlRules) {
                 return type == null && withSchema
-                        ? typedNull(result, before)
+                        ? typedNull(record, before)
                         : Optional.of(new SchemaAndValue(type, null));
             }
             last = type == null && withSchema ? schema(result, before) : type;
@@ -84,13 +101,24 @@ final class Assignment {
         });
     }
 
-    /** Returns nothing while no result has shown the type of a new field: the record then lacks the field. */
-    private Optional<SchemaAndValue> typedNull(Object result, @Nullable Schema before) {
-        Object sample = result instanceof NullOperands.Unknown unknown ? unknown.sample() : null;
-        Schema schema = last == null ? before : last;
-        if (last == null && sample != null && !(sample instanceof NullValue)) {
-            schema = schema(sample, before);
+    /** A sink takes such a column from the key, and would drop the result without a word. */
+    private SchemaAndValue apartFromKey(ConnectRecord<?> record, SchemaAndValue data) {
+        if (target.root().equals("value") && target.names().size() == 1 && record.key() instanceof Struct key) {
+            Field field = key.schema().field(target.names().get(0));
+            if (field != null && !Objects.deepEquals(key.get(field), data.value())) {
+                throw new DataException("the field is a part of the record's key: give the result another name");
+            }
         }
+        return data;
+    }
+
+    /** Returns nothing while the type of a new field is not known: the record then lacks the field. */
+    private Optional<SchemaAndValue> typedNull(ConnectRecord<?> record, @Nullable Schema before) {
+        Object sample = last == null ? expression.sample(record) : null;
+        if (sample != null) {
+            last = Objects.requireNonNullElseGet(numbers.schema(record, sample, before), () -> schema(sample, before));
+        }
+        Schema schema = last == null ? before : last;
         return Optional.ofNullable(schema).map(known -> new SchemaAndValue(FieldAccess.optional(known), null));
     }
 

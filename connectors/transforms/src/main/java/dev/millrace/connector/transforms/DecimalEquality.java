@@ -1,12 +1,9 @@
 package dev.millrace.connector.transforms;
 
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.CelMutableAst;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelMutableExpr;
 import dev.cel.common.ast.CelMutableExpr.CelMutableCall;
-import dev.cel.common.navigation.CelNavigableMutableAst;
-import dev.cel.common.navigation.CelNavigableMutableExpr;
 import java.util.List;
 import java.util.Set;
 
@@ -22,29 +19,14 @@ final class DecimalEquality {
 
     /** Wraps the operands of comparisons that may involve a decimal in {@link #FUNCTION}. */
     static CelAbstractSyntaxTree rewrite(CelAbstractSyntaxTree parsed) {
-        CelMutableAst tree = CelMutableAst.fromCelAst(parsed);
-        List<CelMutableExpr> nodes = CelNavigableMutableAst.fromAst(tree)
-                .getRoot()
-                .allNodes()
-                .map(CelNavigableMutableExpr::expr)
-                .toList();
-        long id = nodes.stream().mapToLong(CelMutableExpr::id).max().orElse(0);
-        for (CelMutableExpr node : nodes) {
-            if (node.getKind() == Kind.CALL
-                    && OPERATORS.contains(node.call().function())
-                    && node.call().args().stream().allMatch(DecimalEquality::mayBeNumber)) {
-                for (int i = 0; i < 2; i++) {
-                    node.call()
-                            .setArg(
-                                    i,
-                                    CelMutableExpr.ofCall(
-                                            ++id,
-                                            CelMutableCall.create(
-                                                    FUNCTION, node.call().args().get(i))));
-                }
+        TreeEdit edit = new TreeEdit(parsed);
+        for (CelMutableCall comparison : edit.calls(OPERATORS)) {
+            if (comparison.args().stream().allMatch(DecimalEquality::mayBeNumber)) {
+                edit.wrap(comparison, 0, FUNCTION);
+                edit.wrap(comparison, 1, FUNCTION);
             }
         }
-        return CelAbstractSyntaxTree.newParsedAst(tree.toParsedAst().getExpr(), parsed.getSource());
+        return edit.result();
     }
 
     private static boolean mayBeNumber(CelMutableExpr operand) {

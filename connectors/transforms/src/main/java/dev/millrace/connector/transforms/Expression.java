@@ -4,10 +4,12 @@ import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
 import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelSourceLocation;
 import dev.cel.common.CelValidationException;
+import dev.cel.common.ast.CelExpr;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
@@ -20,25 +22,45 @@ import dev.cel.validator.CelValidatorFactory;
 import dev.cel.validator.validators.DurationLiteralValidator;
 import dev.cel.validator.validators.RegexLiteralValidator;
 import dev.cel.validator.validators.TimestampLiteralValidator;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
-/** A compiled CEL expression over a record. It sees plain data only, never an object with methods. Thread-safe. */
+/** A compiled CEL expression over a record. It sees plain data only, never an object with methods. One thread only. */
 final class Expression {
 
     private static final int ITERATIONS_MAX = 1_000_000;
     private static final Cel CEL = environment();
 
+    private static final Map<CelType, Object> SAMPLES = Map.of(
+            SimpleType.STRING,
+            "",
+            SimpleType.BOOL,
+            false,
+            SimpleType.INT,
+            0L,
+            SimpleType.DOUBLE,
+            0.0,
+            SimpleType.TIMESTAMP,
+            Instant.EPOCH);
+
     private final String text;
+    private final CelExpr root;
+    private final Comparisons comparisons;
     private final CelType type;
     private final boolean readsValue;
     private final Set<String> timePaths;
     private final CelRuntime.Program program;
+    private final CelRuntime.Program avoidingNull;
 
     /**
      * @param isTime whether the result has to be a time
@@ -47,23 +69,24 @@ final class Expression {
     Expression(String source, boolean isTime) {
         text = source.strip().replaceAll("\\s+", " ");
         try {
-            TimeOperands times = new TimeOperands(CEL.parse(source.strip()).getAst(), isTime);
+            CelAbstractSyntaxTree parsed = CEL.parse(source.strip()).getAst();
+            root = parsed.getExpr();
+            comparisons = new Comparisons(root);
+            TimeOperands times = new TimeOperands(parsed, isTime);
             timePaths = times.paths();
-            CelAbstractSyntaxTree tree =
-                    CEL.check(DecimalEquality.rewrite(times.rewritten())).getAst();
+            CelAbstractSyntaxTree tree = check(times.rewritten());
             type = tree.getResultType();
             readsValue = tree.getReferenceMap().values().stream()
                     .anyMatch(reference ->
                             Set.of("value", TimeOperands.TWIN + "value").contains(reference.name()));
             program = CEL.createProgram(checkLiterals(tree));
+            avoidingNull = CEL.createProgram(check(Branches.avoidingNull(times.rewritten())));
         } catch (CelValidationException e) {
             CelIssue issue = e.getErrors().get(0);
             CelSourceLocation at = issue.getSourceLocation();
             throw new IllegalArgumentException(
                     "'" + text + "' at " + at.getLine() + ":" + (at.getColumn() + 1) + ": "
-                            + issue.getMessage()
-                                    .replace(" (in container '')", "")
-                                    .replaceAll("\\s+", " "),
+                            + SyntaxMistakes.describe(text, issue.getMessage()),
                     e);
         } catch (CelEvaluationException e) {
             throw new IllegalArgumentException("'" + text + "': " + e.getMessage(), e);
@@ -77,6 +100,10 @@ final class Expression {
                     + ": write a condition that is true or false");
         }
         return condition;
+    }
+
+    private static CelAbstractSyntaxTree check(CelAbstractSyntaxTree parsed) throws CelValidationException {
+        return CEL.check(DecimalEquality.rewrite(Branches.widened(parsed))).getAst();
     }
 
     private static CelAbstractSyntaxTree checkLiterals(CelAbstractSyntaxTree tree) throws CelValidationException {
@@ -123,41 +150,83 @@ final class Expression {
     /**
      * Returns the result; nothing if the expression needs a value and the record is a tombstone.
      *
-     * @param propagatesNulls whether a failure because of a null field gives {@link NullOperands.Unknown}
+     * @param sqlRules whether {@link Comparisons} are checked, and a failure because of a null field gives null
      * @throws DataException when the expression fails otherwise
      */
-    Optional<Object> evaluate(ConnectRecord<?> record, boolean propagatesNulls) {
+    Optional<Object> evaluate(ConnectRecord<?> record, boolean sqlRules) {
+        if (sqlRules && record.value() instanceof Struct value) {
+            comparisons.check(value);
+        }
         try {
-            return Optional.of(run(record));
+            return Optional.of(run(program, record));
         } catch (CelEvaluationException e) {
             if (readsValue && record.value() == null) {
                 return Optional.empty();
             }
-            NullOperands.Unknown unknown = propagatesNulls ? withoutNulls(record, e) : null;
-            if (unknown != null) {
-                return Optional.of(unknown);
+            if (sqlRules && isCausedByNull(record, e)) {
+                return Optional.of(NullValue.NULL_VALUE);
             }
             throw new DataException(
                     "'" + text + "': "
                             + String.valueOf(e.getMessage())
-                                    .replaceAll("^evaluation error( at <input>:\\d+)?: | Overload candidates: .*", ""),
+                                    .replaceAll("^evaluation error( at <input>:\\d+)?: | Overload candidates: .*", "")
+                            + hint(record, e),
                     e.getCause());
         }
     }
 
-    private Object run(ConnectRecord<?> record) throws CelEvaluationException {
+    private String hint(ConnectRecord<?> record, CelEvaluationException failure) {
+        String fields =
+                failure.getErrorCode() == CelErrorCode.OVERLOAD_NOT_FOUND && record.value() instanceof Struct value
+                        ? ValueFields.describe(root, value.schema())
+                        : "";
+        return fields.isEmpty()
+                ? ""
+                : " (" + fields + "): convert the operands with string(), decimal() or timestamp()";
+    }
+
+    /** Returns null if the results are no numbers, or their type is not known. */
+    @Nullable
+    NumberType numberType(Schema value) {
+        return NumberType.of(root, value);
+    }
+
+    /** Returns the field that the expression only names; null if it does more. */
+    @Nullable
+    Field field(Schema value) {
+        return ValueFields.of(root, value);
+    }
+
+    boolean divides() {
+        return ValueFields.nodes(root).stream()
+                .anyMatch(node -> node.getKind() == CelExpr.ExprKind.Kind.CALL
+                        && node.call().function().equals("_/_"));
+    }
+
+    private static Object run(CelRuntime.Program program, ConnectRecord<?> record) throws CelEvaluationException {
         Object result = program.eval(new RecordVariables(record));
         return result instanceof Optional<?> optional
                 ? optional.<Object>map(found -> found).orElse(NullValue.NULL_VALUE)
                 : result;
     }
 
-    /** Returns null if the failure has another cause than a null field. */
-    private NullOperands.@Nullable Unknown withoutNulls(ConnectRecord<?> record, CelEvaluationException failure) {
+    private boolean isCausedByNull(ConnectRecord<?> record, CelEvaluationException failure) {
         try {
-            return new NullOperands.Unknown(run(NullOperands.replace(record)));
+            run(program, NullOperands.replace(record));
+            return true;
         } catch (CelEvaluationException e) {
-            return Objects.equals(e.getMessage(), failure.getMessage()) ? null : new NullOperands.Unknown(null);
+            return !Objects.equals(e.getMessage(), failure.getMessage());
+        }
+    }
+
+    /** Returns a value of the type that a null result for this record stands for; null if that is not known. */
+    @Nullable
+    Object sample(ConnectRecord<?> record) {
+        try {
+            Object sample = run(avoidingNull, NullOperands.replace(record));
+            return sample instanceof NullValue ? null : sample;
+        } catch (CelEvaluationException e) {
+            return SAMPLES.get(type);
         }
     }
 
@@ -165,14 +234,14 @@ final class Expression {
         return timePaths.contains(field.toString());
     }
 
-    boolean test(ConnectRecord<?> record, boolean forTombstone, boolean propagatesNulls) {
-        Object result = evaluate(record, propagatesNulls).orElse(forTombstone);
+    boolean test(ConnectRecord<?> record, boolean forTombstone, boolean sqlRules) {
+        Object result = evaluate(record, sqlRules).orElse(forTombstone);
         if (result instanceof Boolean holds) {
             return holds;
         }
-        if (propagatesNulls && (result instanceof NullOperands.Unknown || result instanceof NullValue)) {
+        if (sqlRules && result instanceof NullValue) {
             return false;
         }
-        throw new DataException("'" + text + "' is neither true nor false for this record");
+        throw new DataException("'" + text + "' is neither true nor false for this record: compare it with a value");
     }
 }

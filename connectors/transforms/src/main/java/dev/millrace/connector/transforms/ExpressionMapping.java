@@ -20,7 +20,7 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public ConfigDef config() {
-        return Settings.withPropagateNulls(new ConfigDef()
+        return Settings.withSqlRules(new ConfigDef()
                 .define(
                         SET,
                         ConfigDef.Type.STRING,
@@ -41,9 +41,9 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         steps.clear();
-        boolean propagatesNulls = config.getBoolean(Settings.PROPAGATE_NULLS);
+        boolean sqlRules = config.getBoolean(Settings.SQL_RULES);
         Assignments.parse(config.getString(SET))
-                .forEach(assignment -> steps.add(record -> assignment.apply(record, propagatesNulls)));
+                .forEach(assignment -> steps.add(record -> assignment.apply(record, sqlRules)));
         config.getList(REMOVE).forEach(path -> steps.add(removal(RecordPath.ofField(path))));
     }
 

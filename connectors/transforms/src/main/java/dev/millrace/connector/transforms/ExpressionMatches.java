@@ -15,11 +15,11 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     private static final String CONDITION = "condition";
 
     private @Nullable Expression condition;
-    private boolean propagatesNulls;
+    private boolean sqlRules;
 
     @Override
     public ConfigDef config() {
-        return Settings.withPropagateNulls(new ConfigDef()
+        return Settings.withSqlRules(new ConfigDef()
                 .define(
                         CONDITION,
                         ConfigDef.Type.STRING,
@@ -33,7 +33,7 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         condition = Expression.condition(config.getString(CONDITION));
-        propagatesNulls = config.getBoolean(Settings.PROPAGATE_NULLS);
+        sqlRules = config.getBoolean(Settings.SQL_RULES);
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     }
 
     boolean test(R record, boolean forTombstone) {
-        return Objects.requireNonNull(condition, "not configured").test(record, forTombstone, propagatesNulls);
+        return Objects.requireNonNull(condition, "not configured").test(record, forTombstone, sqlRules);
     }
 
     @Override

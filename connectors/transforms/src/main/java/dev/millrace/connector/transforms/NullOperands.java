@@ -4,17 +4,9 @@ import dev.millrace.connector.values.Fields;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
-import org.jspecify.annotations.Nullable;
 
 /** Finds out whether an expression has failed for a null field: it then behaves otherwise with a value in its place. */
 final class NullOperands {
-
-    /**
-     * The result of an expression that computes with null.
-     *
-     * @param sample a result of the type that it has with values; null if that is not known
-     */
-    record Unknown(@Nullable Object sample) {}
 
     private NullOperands() {}
 

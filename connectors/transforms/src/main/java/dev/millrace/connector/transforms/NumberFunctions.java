@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,12 +64,40 @@ final class NumberFunctions {
         order("_>=_", sign -> sign >= 0);
         function(DecimalEquality.FUNCTION, Object.class, args -> DecimalEquality.comparable(args[0]), Object.class);
         conversions();
-        function(
-                "-_",
-                DecimalValue.class,
-                args -> new DecimalValue(DecimalValue.exact(args[0]).negate()),
-                DecimalValue.class);
+        unary("-_", BigDecimal::negate);
+        mathExtension();
         overloads.forEach(this::bind);
+    }
+
+    private void mathExtension() {
+        unary("math.abs", BigDecimal::abs);
+        unary("math.ceil", number -> number.setScale(0, RoundingMode.CEILING));
+        unary("math.floor", number -> number.setScale(0, RoundingMode.FLOOR));
+        unary("math.round", number -> number.setScale(0, RoundingMode.HALF_UP));
+        unary("math.trunc", number -> number.setScale(0, RoundingMode.DOWN));
+        unary("math.sign", number -> BigDecimal.valueOf(number.signum()));
+        function(
+                "math.sqrt",
+                Double.class,
+                args -> Math.sqrt(DecimalValue.exact(args[0]).doubleValue()),
+                DecimalValue.class);
+        binary("math.@max", BigDecimal::max);
+        binary("math.@min", BigDecimal::min);
+    }
+
+    private void unary(String name, UnaryOperator<BigDecimal> exact) {
+        function(
+                name,
+                DecimalValue.class,
+                args -> new DecimalValue(exact.apply(DecimalValue.exact(args[0]))),
+                DecimalValue.class);
+    }
+
+    private void binary(String name, BinaryOperator<BigDecimal> exact) {
+        withDecimal(
+                name,
+                DecimalValue.class,
+                args -> new DecimalValue(exact.apply(DecimalValue.exact(args[0]), DecimalValue.exact(args[1]))));
     }
 
     private void bind(String name, List<CelFunctionBinding> bindings) {
@@ -112,10 +141,7 @@ final class NumberFunctions {
     }
 
     private void arithmetic(String operator, BinaryOperator<BigDecimal> exact, DoubleBinaryOperator approximate) {
-        withDecimal(
-                operator,
-                DecimalValue.class,
-                args -> new DecimalValue(exact.apply(DecimalValue.exact(args[0]), DecimalValue.exact(args[1]))));
+        binary(operator, exact);
         CelFunctionOverload mixed =
                 args -> approximate.applyAsDouble(((Number) args[0]).doubleValue(), ((Number) args[1]).doubleValue());
         function(operator, Double.class, mixed, Long.class, Double.class);

@@ -12,17 +12,18 @@ final class Settings {
     static final String VERSION =
             Objects.requireNonNullElse(Settings.class.getPackage().getImplementationVersion(), "dev");
 
-    static final String PROPAGATE_NULLS = "propagate.nulls";
+    static final String SQL_RULES = "sql.rules";
 
     private Settings() {}
 
-    static ConfigDef withPropagateNulls(ConfigDef definition) {
+    static ConfigDef withSqlRules(ConfigDef definition) {
         return definition.define(
-                PROPAGATE_NULLS,
+                SQL_RULES,
                 ConfigDef.Type.BOOLEAN,
                 false,
                 ConfigDef.Importance.LOW,
-                "Whether computing with a null field gives null, as in SQL, instead of failing the record. A condition is then false.");
+                "Whether expressions work as in SQL: computing with null gives null, a comparison between different types fails, and"
+                        + " arithmetic has one type for all records.");
     }
 
     /** Returns a validator that reports the {@link IllegalArgumentException} of a parser. */

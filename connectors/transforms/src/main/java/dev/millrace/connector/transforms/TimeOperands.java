@@ -1,12 +1,9 @@
 package dev.millrace.connector.transforms;
 
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.CelMutableAst;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelMutableExpr;
 import dev.cel.common.ast.CelMutableExpr.CelMutableCall;
-import dev.cel.common.navigation.CelNavigableMutableAst;
-import dev.cel.common.navigation.CelNavigableMutableExpr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,12 +55,8 @@ final class TimeOperands {
 
     /** @param isTime whether the result has to be a time */
     TimeOperands(CelAbstractSyntaxTree parsed, boolean isTime) {
-        CelMutableAst tree = CelMutableAst.fromCelAst(parsed);
-        List<CelMutableExpr> nodes = CelNavigableMutableAst.fromAst(tree)
-                .getRoot()
-                .allNodes()
-                .map(CelNavigableMutableExpr::expr)
-                .toList();
+        TreeEdit edit = new TreeEdit(parsed);
+        List<CelMutableExpr> nodes = edit.nodes();
         for (CelMutableExpr node : nodes) {
             if (node.getKind() == Kind.COMPREHENSION) {
                 addLocal(node.comprehension().iterVar(), node.comprehension().iterRange());
@@ -72,9 +65,9 @@ final class TimeOperands {
         }
         nodes.stream().filter(node -> node.getKind() == Kind.CALL).forEach(node -> visit(node.call()));
         if (isTime) {
-            mark(tree.expr(), "");
+            mark(edit.root(), "");
         }
-        rewritten = CelAbstractSyntaxTree.newParsedAst(tree.toParsedAst().getExpr(), parsed.getSource());
+        rewritten = edit.result();
     }
 
     CelAbstractSyntaxTree rewritten() {

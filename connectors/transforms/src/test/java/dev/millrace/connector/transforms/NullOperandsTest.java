@@ -41,7 +41,7 @@ class NullOperandsTest {
                 "timestamp(value.note) < timestamp"
             })
     void a_condition_that_computes_with_null_is_false(String condition) {
-        filter.configure(Map.of("condition", condition, "propagate.nulls", "true"));
+        filter.configure(Map.of("condition", condition, "sql.rules", "true"));
         assertThat(filter.apply(nulls)).isNull();
 
         filter.configure(Map.of("condition", condition));
@@ -51,7 +51,7 @@ class NullOperandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"value.cuont > 0", "value.id / 0 > 0", "value.id > 'a'"})
     void other_failures_stay(String condition) {
-        filter.configure(Map.of("condition", condition, "propagate.nulls", "true"));
+        filter.configure(Map.of("condition", condition, "sql.rules", "true"));
 
         assertThatThrownBy(() -> filter.apply(nulls)).isInstanceOf(DataException.class);
     }
@@ -61,10 +61,13 @@ class NullOperandsTest {
         "value.id / value.count, INT64",
         "value.count * 0.5, FLOAT64",
         "value.price * value.id, BYTES",
-        "value.note + value.note, STRING"
+        "value.note + value.note, STRING",
+        "value.id > 7 ? string(value.id) : null, STRING",
+        "value.id == 7 ? null : value.paid, BOOLEAN",
+        "timestamp(value.note), INT64"
     })
     void a_result_is_null_with_the_type_that_values_would_give(String expression, Schema.Type type) {
-        mapping.configure(Map.of("set", "value.result = " + expression, "propagate.nulls", "true"));
+        mapping.configure(Map.of("set", "value.result = " + expression, "sql.rules", "true"));
 
         SourceRecord mapped = mapping.apply(nulls);
 
@@ -74,7 +77,7 @@ class NullOperandsTest {
 
     @Test
     void a_null_without_a_type_is_left_out_until_a_result_shows_one() {
-        mapping.configure(Map.of("set", "value.result = value.id > 7 ? value.id : null", "propagate.nulls", "true"));
+        mapping.configure(Map.of("set", "value.result = value.id > 7 ? value.id : dyn(null)", "sql.rules", "true"));
 
         assertThat(mapping.apply(nulls).valueSchema().field("result")).isNull();
         Schema known =

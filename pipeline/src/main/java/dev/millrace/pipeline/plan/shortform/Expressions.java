@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class Expressions {
 
     private static final String PACKAGE = "dev.millrace.connector.transforms.";
-    private static final String PROPAGATE_NULLS = "propagate.nulls";
+    private static final String SQL_RULES = "sql.rules";
     private static final String STRING = "'(?:[^'\\\\]|\\\\.)*+'|\"(?:[^\"\\\\]|\\\\.)*+\"";
 
     /** A string, or a field of the value as value.a, value.`a b` or value['a b']. A call such as value.size() is none. */
@@ -37,7 +37,7 @@ final class Expressions {
             Place place = endpoint.at("where");
             String transform = draft.transform("where", PACKAGE + "ExpressionFilter", place);
             draft.set(transform + "condition", endpoint.where(), place);
-            draft.set(transform + PROPAGATE_NULLS, "true", place);
+            draft.set(transform + SQL_RULES, "true", place);
         }
         int number = 0;
         for (Map.Entry<String, String> field : endpoint.select().entrySet()) {
@@ -47,13 +47,16 @@ final class Expressions {
                     transform + "set",
                     path(field.getKey(), place) + " = " + field.getValue().strip(),
                     place);
-            draft.set(transform + PROPAGATE_NULLS, "true", place);
+            draft.set(transform + SQL_RULES, "true", place);
         }
     }
 
     private static String path(String field, Place place) {
         if (field.isBlank() || field.contains("`")) {
             throw place.error("is no name for a field: choose one without backticks");
+        }
+        if (field.contains(": ")) {
+            throw place.error("a name can't declare a type: convert the result, as with decimal(x, 2) or string(x)");
         }
         if (field.startsWith("value.")) {
             throw place.error("is a field of the value already: remove \"value.\" from its name");
