@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
@@ -22,7 +21,7 @@ public final class TableHeader {
     /** Keeps header converters from reading the text as a value of another type. */
     private static final String PREFIX = "table:";
 
-    private static final Pattern SIGN = Pattern.compile("[^a-zA-Z0-9]");
+    private static final int ASCII_END = 128;
 
     private TableHeader() {}
 
@@ -51,6 +50,12 @@ public final class TableHeader {
 
     /** Returns a name with an underscore for each character but a to z, A to Z and digits. */
     public static String plain(String name) {
-        return SIGN.matcher(name).replaceAll("_");
+        char[] plain = new char[name.length()];
+        int length = 0;
+        for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+            char c = name.charAt(i);
+            plain[length++] = c < ASCII_END && Character.isLetterOrDigit(c) ? c : '_';
+        }
+        return new String(plain, 0, length);
     }
 }
