@@ -97,7 +97,19 @@ public final class YamlFile {
         }
         var scalar = (ScalarNode) node;
         boolean isNothing = scalar.getTag().equals(Tag.NULL) && scalar.getScalarStyle() == ScalarStyle.PLAIN;
-        return isNothing ? JsonNodeFactory.instance.nullNode() : JsonNodeFactory.instance.textNode(scalar.getValue());
+        return isNothing ? JsonNodeFactory.instance.nullNode() : JsonNodeFactory.instance.textNode(text(scalar));
+    }
+
+    /** YAML takes the word after a leading exclamation mark for a tag, which would leave nothing of the condition !value.paid. */
+    private String text(ScalarNode scalar) {
+        Mark start = scalar.getStartMark();
+        int[] window = start.getBuffer();
+        int first = start.getPointer();
+        if (first + 1 < window.length && window[first] == '!' && window[first + 1] != '!') {
+            throw new PipelineException(
+                    at(file, start) + ": a value that begins with ! is a tag in YAML: put the whole value in quotes");
+        }
+        return scalar.getValue();
     }
 
     private ObjectNode map(MappingNode mapping, List<String> path) {
@@ -116,7 +128,7 @@ public final class YamlFile {
             map.set(
                     key.getValue(),
                     isSetting
-                            ? JsonNodeFactory.instance.textNode(((ScalarNode) entry.getValueNode()).getValue())
+                            ? JsonNodeFactory.instance.textNode(text((ScalarNode) entry.getValueNode()))
                             : value(entry.getValueNode(), with(path, key.getValue())));
         }
         return map;

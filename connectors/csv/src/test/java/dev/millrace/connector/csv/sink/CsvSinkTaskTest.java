@@ -223,8 +223,8 @@ class CsvSinkTaskTest {
             CsvSinkTask task = worker.start();
             assertThatThrownBy(() -> task.put(records(0, 1)))
                     .isInstanceOf(ConnectException.class)
-                    .hasMessageEndingWith(FIRST
-                            + " exists and is not replaced: move it away, or choose another name or folder");
+                    .hasMessageEndingWith(
+                            FIRST + " exists and is not replaced: move it away, or choose another name or folder");
             SinkWorker.close(task);
             assertThat(worker.files()).containsExactly(Map.entry(FIRST, "another file\n"));
         }

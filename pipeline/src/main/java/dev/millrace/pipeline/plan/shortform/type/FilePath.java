@@ -28,6 +28,9 @@ final class FilePath {
 
     /** Returns the absolute path. A path that begins with a reference to a config provider stays as it is. */
     static String resolve(Path directory, String path, Place place) {
+        if (path.startsWith("~/")) {
+            throw place.error("only a shell knows ~: write the whole path");
+        }
         try {
             return path.startsWith("${")
                     ? path
