@@ -17,6 +17,7 @@ import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.client.TopicLimitsCheck;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.Brokers;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -121,9 +122,7 @@ public final class DeadLetterParts {
 
     /** Returns at most the number of brokers, since a single broker is a common place to start. */
     private short replicas() {
-        return (short) Math.min(
-                settings.replicas(),
-                AdminAnswers.get(admin.describeCluster().nodes(), "Cannot count the brokers")
-                        .size());
+        return (short)
+                Math.min(settings.replicas(), AdminAnswers.get(Brokers.count(admin), "Cannot count the brokers"));
     }
 }

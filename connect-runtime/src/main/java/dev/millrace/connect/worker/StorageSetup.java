@@ -30,7 +30,7 @@ final class StorageSetup {
     /** Creates the missing topics, and reads all to their ends. */
     static WorkerStorage open(WorkerConfig config, Clients clients, Admin admin, Runnable onPlanChange) {
         String configTopic = config.configTopic().name();
-        var topics = new StorageTopics(admin);
+        var topics = new StorageTopics(admin, config.group().enabled() ? config.groupId() : null);
         Map<String, Integer> partitions =
                 new HashMap<>(topics.ensure(Stream.of(config.configTopic(), config.offsetTopic(), config.statusTopic())
                         .map(topic -> new StorageTopics.Wanted(

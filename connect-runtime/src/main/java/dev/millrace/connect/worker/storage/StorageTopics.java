@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -26,9 +27,16 @@ public final class StorageTopics {
     private static final short COPIES_MAX = 3;
 
     private final Admin admin;
+    private final @Nullable String group;
 
     public StorageTopics(Admin admin) {
+        this(admin, null);
+    }
+
+    /** @param group the workers' group, if they have yet to join it */
+    public StorageTopics(Admin admin, @Nullable String group) {
         this.admin = admin;
+        this.group = group;
     }
 
     /**
@@ -99,9 +107,28 @@ public final class StorageTopics {
     }
 
     private short affordableCopies() {
-        int brokers = Futures.get(admin.describeCluster().nodes(), "count the brokers")
-                .size();
-        return (short) Math.min(COPIES_MAX, brokers);
+        if (group != null) {
+            awaitCoordinator(group);
+        }
+        return (short) Math.min(COPIES_MAX, Futures.get(Brokers.count(admin), "count the brokers"));
+    }
+
+    /**
+     * Waits for the brokers of a cluster that is just starting. It does not tell how many will come, but has no group coordinator until there
+     * are enough for the replicas of its own topic of offsets.
+     */
+    private void awaitCoordinator(String group) {
+        try {
+            Futures.get(
+                    admin.listConsumerGroupOffsets(group).all(),
+                    "find the coordinator of group " + group
+                            + ", which needs offsets.topic.replication.factor brokers");
+        } catch (ConnectException e) {
+            if (!(e.getCause() instanceof GroupAuthorizationException)) {
+                throw e;
+            }
+            LOG.debug("Joining the group will report this refusal: error={}", e.getMessage());
+        }
     }
 
     private void requireCompaction(String topic) {
