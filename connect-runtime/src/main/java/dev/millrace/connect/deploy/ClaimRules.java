@@ -37,18 +37,27 @@ final class ClaimRules {
         if (owner != null && owner.equals(step.deployment())) {
             return Optional.empty();
         }
-        return step.claims().stream()
-                .flatMap(wanted -> held.stream().flatMap(claim -> overlap(wanted, claim).stream()))
-                .findFirst()
+        return overlap(step.claims(), held)
                 .map(topic -> Problem.error(
                         step.connector(),
                         "",
                         (step.deployment() == null ? "this pipeline" : "pipeline " + step.deployment())
                                 + " and "
-                                + (owner == null ? "connector " + other : "pipeline " + owner + " (" + other + ")")
+                                + writer(other, owner)
                                 + " would both write " + (topic.endsWith(ANY) ? "the topics " : "topic ") + topic
                                 + ": give the source or job another topic, or run millrace delete "
                                 + other));
+    }
+
+    static String writer(String connector, @Nullable String deployment) {
+        return deployment == null ? "connector " + connector : "pipeline " + deployment + " (" + connector + ")";
+    }
+
+    /** Returns a topic or prefix that both lists claim. */
+    static Optional<String> overlap(List<String> wanted, List<String> held) {
+        return wanted.stream()
+                .flatMap(first -> held.stream().flatMap(second -> overlap(first, second).stream()))
+                .findFirst();
     }
 
     /** Returns the narrower of two claims, if the other one covers it. */
@@ -56,6 +65,10 @@ final class ClaimRules {
         return covers(first, second)
                 ? Optional.of(second)
                 : covers(second, first) ? Optional.of(first) : Optional.empty();
+    }
+
+    static boolean covers(List<String> claims, String topic) {
+        return claims.stream().anyMatch(claim -> covers(claim, topic));
     }
 
     private static boolean covers(String claim, String other) {

@@ -2,11 +2,14 @@ package dev.millrace.connect.deploy;
 
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.StateForecast;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The cluster that a deployment changes. Configs have their passwords in clear text. A failed call throws. */
@@ -30,6 +33,16 @@ public interface ConnectCluster {
 
     /** Returns the claims of the existing connectors that have some. */
     Map<String, List<String>> claims();
+
+    /** Returns the claims of all revisions, also of deleted connectors. */
+    default List<FormerClaims.Entry> formerClaims() {
+        return List.of();
+    }
+
+    /** Returns the selected topics that are not empty. Only a cluster with {@link #formerClaims} is asked. */
+    default SortedSet<String> topicsWithRecords(Predicate<String> selected) {
+        return Collections.emptySortedSet();
+    }
 
     /** Returns the config with its secrets hidden. */
     Map<String, String> mask(Map<String, String> config);

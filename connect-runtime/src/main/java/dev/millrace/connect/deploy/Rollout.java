@@ -54,6 +54,10 @@ public final class Rollout {
     /** Runs the comparison with the topics and flags of a request. */
     private ApplyReport run(ApplyRequest request) {
         List<Step> steps = comparison.apply(new Planner(cluster, problems::add));
+        // A rollback has no --take-over, and returns to topics that it has had.
+        if (cause.kind() == Cause.Kind.APPLY && problems.isEmpty() && !request.has(Flag.TAKE_OVER)) {
+            FormerClaims.check(steps, cluster, problems::add);
+        }
         if (!request.has(Flag.VALIDATED)) {
             steps.forEach(step -> validate(step, request.has(Flag.STRICT)));
         }

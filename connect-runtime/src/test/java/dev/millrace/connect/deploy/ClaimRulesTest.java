@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClaimRulesTest {
     private final AtomicCluster cluster = new AtomicCluster();
@@ -91,6 +92,49 @@ class ClaimRulesTest {
             cluster.connectors.remove("shop-in");
 
             assertThat(apply("bank", "bank-in", "orders").failed()).isFalse();
+        }
+    }
+
+    @Nested
+    class WithRecordsOfADeletedWriter {
+        @BeforeEach
+        void delete() {
+            apply("shop", "shop-in", "db.*");
+            cluster.topicsWithRecords.addAll(List.of("db.orders", "unclaimed"));
+            Rollout.delete(cluster, List.of(), List.of("shop"), false);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"db.orders", "db.*"})
+        void is_refused_to_another_pipeline(String claim) {
+            assertThat(apply("bank", "bank-in", claim).problems())
+                    .singleElement()
+                    .extracting(Problem::message)
+                    .asString()
+                    .contains("topic db.orders still has the records of pipeline shop", "--take-over");
+            assertThat(cluster.connectors).isEmpty();
+        }
+
+        @Test
+        void goes_back_to_its_pipeline() {
+            assertThat(apply("shop", "shop-other", "db.*").failed()).isFalse();
+        }
+
+        @Test
+        void leaves_empty_and_unclaimed_topics_free() {
+            assertThat(apply("bank", "bank-in", "db.empty", "unclaimed").failed())
+                    .isFalse();
+        }
+
+        @Test
+        void belongs_to_the_pipeline_that_has_taken_it_over() {
+            var wanted = new Wanted("bank-in", Map.of(), TargetState.RUNNING, List.of("db.orders"));
+            var request = new ApplyRequest("bank", List.of(wanted), List.of(), Set.of(ApplyRequest.Flag.TAKE_OVER));
+            assertThat(Rollout.apply(cluster, request).failed()).isFalse();
+            assertThat(apply("bank", "bank-in", "db.orders").failed()).isFalse();
+
+            Rollout.delete(cluster, List.of(), List.of("bank"), false);
+            assertThat(apply("shop", "shop-in", "db.*").failed()).isTrue();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.connect.deploy.history;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster.Deployed;
 import dev.millrace.connect.deploy.ConnectCluster.Owner;
+import dev.millrace.connect.deploy.FormerClaims;
 import dev.millrace.connect.plan.ConnectorPlan;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,6 +40,15 @@ public record Inventory(Map<String, ConnectorPlan> connectors, History history, 
                 .filter(last -> !last.claims().isEmpty())
                 .ifPresent(last -> claims.put(name, last.claims())));
         return claims;
+    }
+
+    public List<FormerClaims.Entry> formerClaims() {
+        return history.connectors().stream()
+                .flatMap(name -> history.revisions(name).stream()
+                        .filter(revision -> !revision.claims().isEmpty())
+                        .map(revision -> new FormerClaims.Entry(
+                                name, revision.deployment(), revision.claims(), revision.timeMs())))
+                .toList();
     }
 
     /** Returns the newest revision's number for each of these connectors that a deployment owns. */

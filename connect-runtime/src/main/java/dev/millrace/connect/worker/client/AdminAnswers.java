@@ -1,12 +1,19 @@
 package dev.millrace.connect.worker.client;
 
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
@@ -45,6 +52,16 @@ public final class AdminAnswers {
         return e.getCause() instanceof org.apache.kafka.common.errors.RetriableException
                 ? new RetriableException(message + ": " + e.getMessage(), e)
                 : new ConnectException(message + ": " + e.getMessage(), e);
+    }
+
+    /** Asks for an offset of each partition of the topics. */
+    static KafkaFuture<Map<TopicPartition, ListOffsetsResultInfo>> offsets(
+            Admin admin, Collection<TopicDescription> topics, OffsetSpec place) {
+        Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        for (TopicDescription topic : topics) {
+            topic.partitions().forEach(info -> wanted.put(new TopicPartition(topic.name(), info.partition()), place));
+        }
+        return admin.listOffsets(wanted).all();
     }
 
     public static Optional<TopicDescription> topic(Admin admin, String name, Class<?>... expected) {

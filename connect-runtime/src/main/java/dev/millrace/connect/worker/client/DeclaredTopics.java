@@ -3,18 +3,24 @@ package dev.millrace.connect.worker.client;
 import dev.millrace.connect.deploy.ApplyRequest.Topic;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
@@ -35,11 +41,8 @@ public final class DeclaredTopics {
      * @param errors receives a line for each topic that has another number of partitions, or that the cluster would refuse
      */
     public List<Topic> missing(List<Topic> declared, Consumer<String> errors) {
-        Set<String> present = Futures.get(admin.listTopics().names(), "list topics");
-        List<String> existing =
-                declared.stream().map(Topic::name).filter(present::contains).toList();
-        Map<String, TopicDescription> descriptions =
-                Futures.get(admin.describeTopics(existing).allTopicNames(), "describe topics");
+        Set<String> names = declared.stream().map(Topic::name).collect(Collectors.toSet());
+        Map<String, TopicDescription> descriptions = describe(names::contains);
         List<Topic> missing = new ArrayList<>();
         for (Topic topic : declared) {
             TopicDescription description = descriptions.get(topic.name());
@@ -58,6 +61,26 @@ public final class DeclaredTopics {
             }
         }
         return missing;
+    }
+
+    /** Returns the selected topics that are not empty. */
+    public SortedSet<String> withRecords(Predicate<String> selected) {
+        Collection<TopicDescription> topics = describe(selected).values();
+        var starts =
+                Futures.get(AdminAnswers.offsets(admin, topics, OffsetSpec.earliest()), "find the starts of topics");
+        var ends = Futures.get(AdminAnswers.offsets(admin, topics, OffsetSpec.latest()), "find the ends of topics");
+        return ends.entrySet().stream()
+                .filter(end -> end.getValue().offset()
+                        > Objects.requireNonNull(starts.get(end.getKey())).offset())
+                .map(end -> end.getKey().topic())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Map<String, TopicDescription> describe(Predicate<String> selected) {
+        List<String> existing = Futures.get(admin.listTopics().names(), "list topics").stream()
+                .filter(selected)
+                .toList();
+        return Futures.get(admin.describeTopics(existing).allTopicNames(), "describe topics");
     }
 
     /** Returns a line for each declared setting that an existing topic does not have. */

@@ -44,10 +44,15 @@ public record GroupLag(Admin admin, String group) {
         var committed = admin.listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .toCompletionStage();
-        var read = list(topics, OffsetSpec.earliest()).thenCombine(committed, GroupLag::positions);
-        return list(topics, OffsetSpec.latest()).thenCombine(read, (ends, positions) -> ends.entrySet().stream()
-                .mapToLong(end -> Math.max(0, end.getValue().offset() - positions.getOrDefault(end.getKey(), 0L)))
-                .sum());
+        var read = AdminAnswers.offsets(admin, topics, OffsetSpec.earliest())
+                .toCompletionStage()
+                .thenCombine(committed, GroupLag::positions);
+        return AdminAnswers.offsets(admin, topics, OffsetSpec.latest())
+                .toCompletionStage()
+                .thenCombine(read, (ends, positions) -> ends.entrySet().stream()
+                        .mapToLong(
+                                end -> Math.max(0, end.getValue().offset() - positions.getOrDefault(end.getKey(), 0L)))
+                        .sum());
     }
 
     private static Map<TopicPartition, Long> positions(
@@ -58,14 +63,5 @@ public record GroupLag(Admin admin, String group) {
             positions.put(partition, Math.max(start.offset(), commit == null ? 0 : commit.offset()));
         });
         return positions;
-    }
-
-    private CompletionStage<Map<TopicPartition, ListOffsetsResultInfo>> list(
-            Collection<TopicDescription> topics, OffsetSpec place) {
-        Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-        for (TopicDescription topic : topics) {
-            topic.partitions().forEach(info -> wanted.put(new TopicPartition(topic.name(), info.partition()), place));
-        }
-        return admin.listOffsets(wanted).all().toCompletionStage();
     }
 }

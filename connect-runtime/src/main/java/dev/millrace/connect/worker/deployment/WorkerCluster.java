@@ -4,6 +4,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.FormerClaims;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
@@ -24,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 
@@ -60,6 +63,16 @@ final class WorkerCluster implements ConnectCluster {
     @Override
     public Map<String, List<String>> claims() {
         return store.inventory().claims();
+    }
+
+    @Override
+    public List<FormerClaims.Entry> formerClaims() {
+        return store.inventory().formerClaims();
+    }
+
+    @Override
+    public SortedSet<String> topicsWithRecords(Predicate<String> selected) {
+        return topics.withRecords(selected);
     }
 
     @Override

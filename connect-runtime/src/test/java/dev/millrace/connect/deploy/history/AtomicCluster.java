@@ -4,6 +4,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.FormerClaims;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
@@ -12,13 +13,18 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.secret.LiteralSecrets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A cluster with a history, which writes a rollout at once. */
 public final class AtomicCluster implements ConnectCluster, ConfigForms {
@@ -27,6 +33,10 @@ public final class AtomicCluster implements ConnectCluster, ConfigForms {
 
     /** Runs once, between the comparison of the next rollout and its write. */
     public Runnable meanwhile = () -> {};
+
+    public final Set<String> topicsWithRecords = new HashSet<>();
+
+    private long nowMs;
 
     History history() {
         return new History(topic, (key, value) -> topic.compute(key, (same, old) -> value));
@@ -51,7 +61,7 @@ public final class AtomicCluster implements ConnectCluster, ConfigForms {
             return new WriteResult(Map.of(), result.conflicts());
         }
         if (result.needed()) {
-            var recorder = new RolloutRecorder(inventory(), changes, 0);
+            var recorder = new RolloutRecorder(inventory(), changes, nowMs++);
             recorder.saveBefore();
             recorder.saveAfter(cause);
             for (Step step : changes) {
@@ -83,6 +93,16 @@ public final class AtomicCluster implements ConnectCluster, ConfigForms {
     @Override
     public Map<String, List<String>> claims() {
         return inventory().claims();
+    }
+
+    @Override
+    public List<FormerClaims.Entry> formerClaims() {
+        return inventory().formerClaims();
+    }
+
+    @Override
+    public SortedSet<String> topicsWithRecords(Predicate<String> selected) {
+        return topicsWithRecords.stream().filter(selected).collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override

@@ -234,6 +234,35 @@ class DeploymentsTest {
         assertThat(first.apply(request("large", "3")).problems()).isEmpty();
     }
 
+    private static ApplyReport claim(String deployment, String topic) {
+        Wanted part = request(deployment, "1").connectors().get(0);
+        return first.apply(new ApplyRequest(
+                deployment,
+                List.of(new Wanted(part.name(), part.config(), TargetState.STOPPED, List.of(topic))),
+                List.of(new ApplyRequest.Topic(topic, null, null, Map.of())),
+                Set.of()));
+    }
+
+    @Test
+    void the_topic_of_a_deleted_pipeline_is_free_while_it_is_empty() {
+        claim("empty", "handed-on");
+        first.delete(List.of(), List.of("empty"), false);
+        assertThat(claim("filling", "handed-on").problems()).isEmpty();
+        firstWorker
+                .worker()
+                .storage()
+                .log()
+                .append("handed-on", new byte[1], new byte[1])
+                .join();
+        first.delete(List.of(), List.of("filling"), false);
+
+        assertThat(claim("heir", "handed-on").problems())
+                .singleElement()
+                .extracting(Problem::message)
+                .asString()
+                .contains("the records of pipeline filling");
+    }
+
     @Test
     void a_worker_without_transactions_undoes_a_failed_rollout_and_rolls_back() {
         try (ConnectWorker worker = worker("sole", 3, Map.of("group.enable", "false"))) {

@@ -52,7 +52,9 @@ public final class ApplyCommand extends RestCommand {
                         "NAME",
                         "The deployment that owns these connectors. Default: the name: of a pipeline, otherwise none."))
                 .addOption(Command.flag("prune", "Delete the deployment's connectors that PATH does not declare."))
-                .addOption(Command.flag("take-over", "Allow changes to connectors of another deployment."))
+                .addOption(Command.flag(
+                        "take-over",
+                        "Allow changes to connectors of another deployment, and continue the topics of a deleted one."))
                 .addOption(Command.flag("skip-topics", "Neither check nor create the topics of a pipeline."));
     }
 
