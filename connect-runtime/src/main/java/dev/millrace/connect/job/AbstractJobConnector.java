@@ -43,6 +43,11 @@ public abstract class AbstractJobConnector extends Connector {
     /** Returns a config with which the job agrees to leave these of its topics behind. */
     public abstract Map<String, String> discarding(Map<String, String> config, List<String> topics);
 
+    /** Returns the reason for which a job's offsets can't be changed. */
+    public static String offsetsRefusal(String name) {
+        return name + " is a job, whose state must match its offsets: give it another application.id to begin again";
+    }
+
     @Override
     public final void start(Map<String, String> config) {
         this.config = Map.copyOf(config);

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -388,8 +389,7 @@ public final class ConnectWorker implements AutoCloseable {
     private ConnectorPlan stopped(String name) {
         ConnectorPlan plan = plan(name);
         if (type(plan.config()) == ConnectorType.JOB) {
-            throw RequestRefusedException.badRequest(name + " is a job, whose state must match its offsets: "
-                    + "give it another application.id to begin again");
+            throw RequestRefusedException.badRequest(AbstractJobConnector.offsetsRefusal(name));
         }
         if (plan.target() != TargetState.STOPPED) {
             throw RequestRefusedException.badRequest(

@@ -41,6 +41,10 @@ public final class Variables {
         if (matcher.group(3) != null) {
             return matcher.group(3);
         }
+        if (matcher.group().equals(PipelineText.DATA_DIR)) {
+            throw where.error("no variable '" + name + "', since only a run has a data folder: pass --set " + name
+                    + "=FOLDER with a folder on the workers");
+        }
         throw where.error("no variable '" + name + "'" + Hints.didYouMean(name, values.keySet())
                 + "; declare it under variables:, pass --set " + name + "=…, or write $${" + name
                 + "} for the text itself");

@@ -29,23 +29,20 @@ public final class Connectors {
         return names.valueStream().map(JsonNode::asText).sorted().toList();
     }
 
-    /** Returns these names after a check that all exist, or all names for an empty list. */
-    public List<String> select(List<String> wanted) {
+    /** Refuses the name of no connector. */
+    public void require(String name) {
         List<String> names = names();
-        for (String name : wanted) {
-            if (!names.contains(name)) {
-                throw unknown(name, names);
-            }
+        if (!names.contains(name)) {
+            throw unknown(name, names, "millrace get lists them");
         }
-        return wanted.isEmpty() ? names : wanted.stream().distinct().toList();
     }
 
-    /** Returns the error for a name that is not among the known ones. */
-    public static UserError unknown(String name, List<String> known) {
+    /** Returns the error for a name that is not among the known ones. It has the remedy unless a known name is similar. */
+    public static UserError unknown(String name, List<String> known, String remedy) {
         return new UserError("no connector " + name + ": "
                 + NearestName.of(name, known)
                         .map(near -> "did you mean " + near + "?")
-                        .orElse("millrace get lists them"));
+                        .orElse(remedy));
     }
 
     /** Returns the config as the worker answers. Kafka Connect's has passwords in clear text. */

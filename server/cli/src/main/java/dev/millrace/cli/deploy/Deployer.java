@@ -49,7 +49,7 @@ public final class Deployer {
 
     public ApplyReport apply(ApplyRequest request) {
         if (client.isMillrace()) {
-            return post("/deploy/apply", request);
+            return post("/deploy/apply", request, "millrace diff shows the remaining ones");
         }
         new Connectors(client).names();
         if (request.has(ApplyRequest.Flag.PRUNE)) {
@@ -77,13 +77,17 @@ public final class Deployer {
         return client.isMillrace()
                 ? post(
                         "/deploy/delete",
-                        new DeployResource.Deletion(selection.connectors(), selection.deployments(), dryRun))
+                        new DeployResource.Deletion(selection.connectors(), selection.deployments(), dryRun),
+                        "millrace get lists the remaining connectors")
                 : withProgress(
                         () -> Rollout.delete(new KafkaCluster(client), selection.connectors(), List.of(), dryRun));
     }
 
     public ApplyReport rollback(HistorySubject subject, DeployResource.Rollback request) {
-        ApplyReport report = post(subject.path("rollback"), request);
+        ApplyReport report = post(
+                subject.path("rollback"),
+                request,
+                "check millrace history " + subject.name() + ", since a second rollback would revert the first");
         boolean leavesState = report.changes().stream()
                 .flatMap(change -> change.internalTopics().stream())
                 .anyMatch(topic -> topic.fate() == StateForecast.Fate.LEFT_BEHIND);
@@ -95,16 +99,15 @@ public final class Deployer {
         return new ApplyReport(report.changes(), report.topics(), problems);
     }
 
-    private ApplyReport post(String path, Object body) {
+    /** @param check tells how to learn the outcome if the answer is lost */
+    private ApplyReport post(String path, Object body, String check) {
         try {
             return withProgress(
                     () -> RestClient.as(client.send("POST", path, body, ROLLOUT_TIMEOUT), ApplyReport.class));
         } catch (RestException e) {
             if (e.status() == RestException.NO_ANSWER || e.status() == 502 || e.status() == 504) {
                 throw new UserError(
-                        "the answer of " + client.url()
-                                + " is lost, and changes may have been made: millrace diff shows the remaining ones",
-                        e);
+                        "the answer of " + client.url() + " is lost, and changes may have been made: " + check, e);
             }
             throw e;
         }

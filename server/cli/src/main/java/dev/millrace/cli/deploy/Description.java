@@ -35,7 +35,7 @@ public record Description(
 
     public static Description read(RestClient client, String name) {
         var connectors = new Connectors(client);
-        connectors.select(List.of(name));
+        connectors.require(name);
         var masking = new Masking(client);
         ConnectorSummary summary = connectors.summary(name);
         return new Description(

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
+import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.server.UserError;
 import java.io.IOException;
@@ -30,10 +30,10 @@ public final class Export {
     private Export() {}
 
     /** Returns the document of each connector, without secrets. */
-    public static Map<String, JsonNode> documents(RestClient client, List<String> names) {
+    public static Map<String, JsonNode> documents(RestClient client, Map<String, ConnectorSummary> connectors) {
         var masking = new Masking(client);
         Map<String, JsonNode> documents = new LinkedHashMap<>();
-        new Connectors(client).summaries(names).forEach((name, summary) -> {
+        connectors.forEach((name, summary) -> {
             ObjectNode document = JsonNodeFactory.instance.objectNode().put("name", name);
             if (summary.state() != TargetState.RUNNING) {
                 document.put("initial_state", summary.state().name());

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The connectors and the whole deployments that a command names. */
 public record Selection(List<String> connectors, List<String> deployments) {
+    private static final int LISTED_MAX = 5;
+
     /**
      * Resolves names. A name stands for a deployment only if no connector has it.
      *
@@ -29,10 +31,18 @@ public record Selection(List<String> connectors, List<String> deployments) {
                 selection.deployments.add(name);
             } else {
                 throw Connectors.unknown(
-                        name, Stream.concat(present.stream(), known.stream()).toList());
+                        name, Stream.concat(present.stream(), known.stream()).toList(), remedy(known));
             }
         }
         return selection;
+    }
+
+    /** A pipeline's name may differ from that of its folder. */
+    private static String remedy(List<String> deployments) {
+        return "millrace get lists them"
+                + (deployments.isEmpty() || deployments.size() > LISTED_MAX
+                        ? ""
+                        : "; for a whole pipeline, name " + String.join(" or ", deployments));
     }
 
     public static Selection ofDeployment(RestClient client, String deployment) {

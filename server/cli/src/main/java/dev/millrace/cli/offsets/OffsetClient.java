@@ -20,7 +20,7 @@ public final class OffsetClient {
     private final boolean sink;
 
     public OffsetClient(RestClient client, String name) {
-        new Connectors(client).select(List.of(name));
+        new Connectors(client).require(name);
         this.client = client;
         this.name = name;
         this.sink = client.get(RestClient.path("connectors", name))

@@ -163,6 +163,13 @@ class DeployCommandsTest {
         assertThat(run(1, "apply @ --set n=3")).contains("has 2 partitions");
     }
 
+    @Test
+    void a_pipeline_that_uses_the_data_folder_of_a_run_needs_one() throws IOException {
+        Files.writeString(folder.resolve("pipeline.yaml"), "sinks: {out: {path: '${data.dir}/out.csv'}}");
+
+        assertThat(run(1, "apply @")).contains("pipeline.yaml:1", "--set data.dir=FOLDER");
+    }
+
     /** Declares a pipeline of sinks in the form {@code name=batchSize}. */
     private void declarePipeline(String name, String... sinks) throws IOException {
         var text = new StringBuilder("name: " + name + "\nconnectors:\n");
@@ -183,6 +190,8 @@ class DeployCommandsTest {
         assertThat(run(0, "pause whole")).contains("whole-a: PAUSED", "whole-b: PAUSED");
         assertThat(run(0, "get whole")).hasLineCount(4);
         assertThat(run(1, "get whol")).contains("did you mean whole?");
+        assertThat(run(0, "export whole --to @/out")).hasLineCount(2);
+        assertThat(run(2, "export whole")).contains("--to is missing");
         assertThat(run(0, "delete whole")).contains("whole-a: done", "whole-b: done");
         assertThat(run(1, "describe whole")).contains("no connector in deployment whole");
         assertThat(run(0, "rollback whole")).contains("whole-a: PAUSED", "whole-b: PAUSED");

@@ -2,7 +2,6 @@ package dev.millrace.cli.command.deploy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
@@ -30,7 +29,7 @@ public final class ExportCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Writes these connectors, or all, as JSON that apply takes. Secrets are written as [hidden].";
+        return "Writes these connectors, the parts of these pipelines, or all, as JSON that apply takes. Secrets are written as [hidden].";
     }
 
     @Override
@@ -38,6 +37,7 @@ public final class ExportCommand extends RestCommand {
         return new Options()
                 .addOption(Command.valued(
                         "to", "FOLDER", "The folder for the files. Without it, one connector is printed."))
+                .addOption(Command.valued("deployment", "NAME", "Write only the connectors of this deployment."))
                 .addOption(Command.flag("force", "Replace files that differ."));
     }
 
@@ -47,8 +47,10 @@ public final class ExportCommand extends RestCommand {
         if (folder.isEmpty() && invocation.arguments().size() != 1) {
             throw new UsageException("--to is missing: name a folder, or one connector to print");
         }
-        Map<String, JsonNode> documents =
-                Export.documents(client, new Connectors(client).select(invocation.arguments()));
+        Map<String, JsonNode> documents = Export.documents(client, SelectionOptions.select(invocation, client));
+        if (folder.isEmpty() && documents.size() > 1) {
+            throw new UsageException("--to is missing: name a folder for the pipeline's parts");
+        }
         if (folder.isEmpty()) {
             JsonNode document = documents.values().iterator().next();
             return new Result(document, Export.text(document).lines().toList());

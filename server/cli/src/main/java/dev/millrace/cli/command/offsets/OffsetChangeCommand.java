@@ -13,6 +13,7 @@ import dev.millrace.cli.offsets.OffsetChange;
 import dev.millrace.cli.offsets.OffsetTarget;
 import dev.millrace.cli.offsets.OffsetText;
 import dev.millrace.cli.offsets.PartitionChoice;
+import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +47,7 @@ abstract class OffsetChangeCommand extends RestCommand {
             throws UsageException, InterruptedException {
         String name = invocation.requiredArgument("NAME");
         if (new Connectors(client).isJob(name)) { // The worker would refuse only after the job is stopped.
-            throw new UserError(name + " is a job, whose state must match its offsets: "
-                    + "give it another application.id to begin again");
+            throw new UserError(AbstractJobConnector.offsetsRefusal(name));
         }
         var change = new OffsetChange(name, WaitOptions.watch(invocation, client));
         boolean dryRun = invocation.has("dry-run");

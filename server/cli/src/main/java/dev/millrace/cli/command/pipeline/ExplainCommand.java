@@ -12,6 +12,7 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
@@ -84,8 +85,13 @@ public final class ExplainCommand extends ResultCommand {
                 .anyMatch(config -> DefaultRegistry.AVRO_CONVERTER.equals(config.get(WorkerConfig.VALUE_CONVERTER))
                         && !config.containsKey(
                                 WorkerConfig.VALUE_CONVERTER + "." + WorkerConfig.SCHEMA_REGISTRY_URL))) {
-            notes.add("note: Kafka Connect has no schema registry of its own: set schema.registry.url, or format: json,"
-                    + " at the top of the file");
+            notes.add(
+                    "note: Kafka Connect has no schema registry of its own: set schema.registry.url at the top of the file");
+        }
+        if (pipeline.format() == Format.JSON) {
+            notes.add(
+                    "note: Kafka Connect's JSON converter has no schema.header, so its sinks get values without types:"
+                            + " use format: avro, or Millrace's workers");
         }
         return notes;
     }
