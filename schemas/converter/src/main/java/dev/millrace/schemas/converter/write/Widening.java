@@ -3,7 +3,6 @@ package dev.millrace.schemas.converter.write;
 import dev.millrace.schemas.converter.type.AvroTypes;
 import dev.millrace.schemas.converter.type.Props;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,10 +99,11 @@ public final class Widening {
         return field;
     }
 
+    /** Another field may have the same named type, such as a decimal with a variable scale. */
     private boolean hasFreeNames(Schema older) {
         Map<String, Schema> named = new HashMap<>();
         collectNamed(older, named);
-        return Collections.disjoint(named.keySet(), ownTypes.keySet());
+        return named.values().stream().allMatch(type -> type.equals(ownTypes.getOrDefault(type.getFullName(), type)));
     }
 
     static boolean reads(Schema reader, Schema writer) {
