@@ -178,7 +178,8 @@ final class TaskFactory implements TaskThread.Parts {
         boolean queued = policy.tolerateAll() && DeadLetterParts.areWanted(connectorConfig);
         Producer<byte[], byte[]> producer = held(
                 held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
-        TopicEnsurer topics = topicEnsurer(owner, thread, held);
+        PluginMetrics ofTask = pluginMetrics(owner.task(), held);
+        TopicEnsurer topics = topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held);
         if (queued) {
             settings = settings.with(
                     new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)
@@ -202,11 +203,10 @@ final class TaskFactory implements TaskThread.Parts {
         }
         thread.onAbandon(delivery::abandon);
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
-        SourceContext context =
-                new SourceContext(taskConfig, reader, asked ? requests : null, pluginMetrics(owner.task(), held));
-        thread.counters().idleOnlyWhen(caughtUp(context.pluginMetrics()));
-        thread.counters().declareTopics(declaredTopics(context.pluginMetrics()));
-        thread.counters().declareRemaining(remaining(context.pluginMetrics()));
+        SourceContext context = new SourceContext(taskConfig, reader, asked ? requests : null, ofTask);
+        thread.counters().idleOnlyWhen(caughtUp(ofTask));
+        thread.counters().declareTopics(topicList(ofTask, "topics"));
+        thread.counters().declareRemaining(remaining(ofTask));
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings, transformations, converters, delivery, topics, topicsInUse(owner.task()));
         try {
@@ -250,11 +250,12 @@ final class TaskFactory implements TaskThread.Parts {
         };
     }
 
-    private TopicEnsurer topicEnsurer(Clients.Owner owner, TaskThread thread, List<AutoCloseable> held) {
+    private TopicEnsurer topicEnsurer(
+            Clients.Owner owner, Supplier<List<String>> expected, TaskThread thread, List<AutoCloseable> held) {
         if (!config.topicCreation() || !TopicCreationRules.isUsedBy(owner.config())) {
             return topic -> {}; // The broker creates the topic or refuses the records.
         }
-        return new TopicCreator(adminFor(owner, held), TopicCreationRules.of(owner.config())::topic, thread);
+        return new TopicCreator(adminFor(owner, held), TopicCreationRules.of(owner.config())::topic, expected, thread);
     }
 
     private Admin adminFor(Clients.Owner owner, List<AutoCloseable> held) {
@@ -353,9 +354,9 @@ final class TaskFactory implements TaskThread.Parts {
         };
     }
 
-    /** Reads the metric by which a source task can name its topics, separated by commas, before it has records for them. */
-    private Supplier<List<String>> declaredTopics(PluginMetrics ofTask) {
-        MetricName name = ofTask.metricName("topics", "", new LinkedHashMap<>());
+    /** Reads a metric by which a source task can name its topics, separated by commas, before it has records for them. */
+    private Supplier<List<String>> topicList(PluginMetrics ofTask, String metricName) {
+        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
         return () -> {
             Metric metric = metrics.metric(name);
             return metric != null && metric.metricValue() instanceof String topics

@@ -4,7 +4,10 @@ import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicEnsurer;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -13,6 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -29,12 +33,23 @@ public final class TopicCreator implements TopicEnsurer {
     private static final long UNAVAILABLE_RETRY_MS = 1_000;
     private static final int TRIES_MAX = 200;
 
+    /** Keeps a request well below the number of partitions that a controller creates at once. */
+    private static final int TOPICS_PER_REQUEST_MAX = 250;
+
     private final Admin admin;
     private final Function<String, NewTopic> wanted;
     private final TaskClock clock;
+    private final Supplier<List<String>> expected;
     private final Set<String> ensured = new HashSet<>();
 
     public TopicCreator(Admin admin, Function<String, NewTopic> wanted, TaskClock clock) {
+        this(admin, wanted, List::of, clock);
+    }
+
+    /** @param expected topics that are created together, as soon as one of them is needed. A sink then finds them in one rebalance */
+    public TopicCreator(
+            Admin admin, Function<String, NewTopic> wanted, Supplier<List<String>> expected, TaskClock clock) {
+        this.expected = expected;
         this.admin = admin;
         this.wanted = wanted;
         this.clock = clock;
@@ -45,16 +60,42 @@ public final class TopicCreator implements TopicEnsurer {
         if (ensured.contains(topic)) {
             return;
         }
+        Set<String> topics = withExpected(topic);
         try {
-            if (AdminAnswers.topic(admin, topic, UnknownTopicOrPartitionException.class)
-                    .isEmpty()) {
-                create(topic);
+            Set<String> missing = missing(topics);
+            if (!missing.isEmpty()) {
+                create(missing);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Interrupted while topic " + topic + " was made", e);
         }
-        ensured.add(topic);
+        ensured.addAll(topics);
+    }
+
+    private Set<String> withExpected(String topic) {
+        List<String> others = expected.get();
+        Set<String> topics = new LinkedHashSet<>(List.of(topic));
+        if (others.contains(topic)) {
+            others.stream()
+                    .filter(other -> !ensured.contains(other))
+                    .limit(TOPICS_PER_REQUEST_MAX)
+                    .forEach(topics::add);
+        }
+        return topics;
+    }
+
+    private Set<String> missing(Set<String> topics) {
+        Map<String, KafkaFuture<TopicDescription>> answers =
+                admin.describeTopics(topics).topicNameValues();
+        Set<String> missing = new LinkedHashSet<>();
+        answers.forEach((topic, answer) -> {
+            if (AdminAnswers.find(answer, "Cannot look up topic " + topic, UnknownTopicOrPartitionException.class)
+                    .isEmpty()) {
+                missing.add(topic);
+            }
+        });
+        return missing;
     }
 
     /** Ensures a topic like {@link #ensure}, with retries while the brokers are unavailable, until the task has to stop. */
@@ -79,35 +120,37 @@ public final class TopicCreator implements TopicEnsurer {
         }
     }
 
-    private void create(String topic) throws InterruptedException {
-        NewTopic settings = wanted.apply(topic);
-        try {
-            admin.createTopics(Set.of(settings)).all().get();
-            LOG.info("Created topic {} with {} partitions", topic, settings.numPartitions());
-        } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof TopicExistsException)) {
-                throw AdminAnswers.failure("Cannot create topic " + topic, e);
+    private void create(Set<String> topics) throws InterruptedException {
+        List<NewTopic> settings = topics.stream().map(wanted).toList();
+        Map<String, KafkaFuture<Void>> answers = admin.createTopics(settings).values();
+        for (NewTopic topic : settings) {
+            try {
+                Objects.requireNonNull(answers.get(topic.name())).get();
+                LOG.info("Created topic {} with {} partitions", topic.name(), topic.numPartitions());
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof TopicExistsException)) {
+                    throw AdminAnswers.failure("Cannot create topic " + topic.name(), e);
+                }
             }
         }
-        awaitLeaders(topic);
+        awaitLeaders(topics);
     }
 
     /**
      * Waits until all partitions have a leader. Otherwise a broker may take an idempotent producer's second batch while it
      * still refuses the first, and the producer would need minutes to recover.
      */
-    private void awaitLeaders(String topic) throws InterruptedException {
+    private void awaitLeaders(Set<String> topics) throws InterruptedException {
+        String topic = String.join(", ", topics);
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             try {
                 Map<TopicPartition, OffsetSpec> partitions = new HashMap<>();
-                for (TopicDescription described : admin.describeTopics(Set.of(topic))
-                        .allTopicNames()
-                        .get()
-                        .values()) {
+                for (TopicDescription described :
+                        admin.describeTopics(topics).allTopicNames().get().values()) {
                     described
                             .partitions()
                             .forEach(partition -> partitions.put(
-                                    new TopicPartition(topic, partition.partition()), OffsetSpec.latest()));
+                                    new TopicPartition(described.name(), partition.partition()), OffsetSpec.latest()));
                 }
                 admin.listOffsets(partitions).all().get();
                 return;
