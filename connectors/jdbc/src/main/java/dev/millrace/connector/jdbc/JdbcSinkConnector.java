@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc;
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.Settings;
 import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.connector.jdbc.sink.TargetCheck;
 import dev.millrace.connector.values.Translation;
 import java.util.Collections;
 import java.util.List;
@@ -48,10 +49,9 @@ public class JdbcSinkConnector extends SinkConnector {
         return translation.definition();
     }
 
-    /** Checks the settings without a connection: the connector that is being changed may have an embedded database open. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return translation.validate(settings, all -> new JdbcSinkConfig(all).offsetsTable());
+        return translation.validate(settings, TargetCheck::run);
     }
 
     /**

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,10 +17,12 @@ import org.junit.jupiter.api.Test;
 /** The source with mode=auto, on every database. */
 abstract class AutoModeSuite extends SourceFixture {
 
+    private final TestDatabase kind;
     private final String quote;
 
     AutoModeSuite(TestDatabase kind) {
         super(kind);
+        this.kind = kind;
         this.quote = kind == TestDatabase.MARIADB ? "`" : "\"";
     }
 
@@ -46,6 +52,33 @@ abstract class AutoModeSuite extends SourceFixture {
                 .toList();
     }
 
+    /** Writes records as the short form's sink does. */
+    static void write(TestSink target, String topicId, List<SourceRecord> records, String... settings) {
+        Worker worker = Worker.strict();
+        worker.topicId = topicId;
+        List<String> all =
+                new ArrayList<>(List.of("pk.mode", "auto", "insert.mode", "upsert", "delete.enabled", "true"));
+        all.addAll(List.of(settings));
+        JdbcSinkTask task = target.start(worker, all.toArray(String[]::new));
+        List<SinkRecord> batch = new ArrayList<>();
+        for (SourceRecord record : records) {
+            batch.add(new SinkRecord(
+                    "orders",
+                    0,
+                    record.keySchema(),
+                    record.key(),
+                    record.valueSchema(),
+                    record.value(),
+                    batch.size(),
+                    null,
+                    TimestampType.NO_TIMESTAMP_TYPE,
+                    record.headers()));
+        }
+        task.put(batch);
+        task.put(batch); // The sink may have asked for the records again.
+        task.flush(Map.of());
+    }
+
     final String errors(String... settings) {
         return new JdbcSourceConnector()
                 .validate(source.set(settings).settings).configValues().stream()
@@ -60,6 +93,39 @@ abstract class AutoModeSuite extends SourceFixture {
         assertThat(errors()).isEqualTo("[]");
         assertThat(run()).containsExactly("events 1", "notes null", "notes null", "orders 1", "orders 2");
         assertThat(run()).isEmpty();
+    }
+
+    @Test
+    void an_empty_table_is_defined_once_and_created_with_its_key_and_its_order_of_columns() {
+        sql("create table stock (price decimal(8, 2), shelf int, bin int, primary key (bin, shelf))");
+        source.set("table.patterns=stock", "table.definition.header=true");
+        try (TestSink target = TestSink.on(kind)) {
+            write(target, "a", source.start().readAll());
+            assertThat(target.rows("select * from orders")).isEmpty();
+            assertThat(run()).isEmpty();
+
+            sql("insert into stock values (1.25, 2, 3)");
+            List<SourceRecord> later = source.start().readAll();
+            write(target, "b", later);
+            write(target, "c", later);
+            assertThat(target.texts("select * from orders")).containsExactly("1.25 2 3");
+        }
+    }
+
+    @Test
+    void the_definition_of_a_table_without_a_key_is_none_of_its_rows() {
+        sql("create table log (line int)");
+        source.set("table.patterns=log", "table.definition.header=true");
+        List<SourceRecord> records = new ArrayList<>(source.start().readAll());
+        sql("insert into log values (7)");
+        records.addAll(source.start().readAll());
+
+        try (TestSink target = TestSink.on(kind)) {
+            write(target, "a", records);
+            write(target, "b", records.subList(1, 2));
+            write(target, "c", records);
+            assertThat(target.texts("select * from orders")).containsExactly("7");
+        }
     }
 
     @Test

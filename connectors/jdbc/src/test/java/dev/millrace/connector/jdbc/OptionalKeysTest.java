@@ -57,7 +57,7 @@ class OptionalKeysTest {
 
         run();
 
-        assertThat(sink.texts("SELECT * FROM sales")).containsExactly("DE 3");
+        assertThat(sink.texts("SELECT * FROM sales")).containsExactly("3 DE");
         assertThat(keyOf("SALES")).containsExactly("COUNTRY");
     }
 

@@ -30,4 +30,23 @@ class PostgresAutoModeTest extends AutoModeSuite {
                 .extracting(field -> ValueType.of(field.schema()))
                 .containsExactly(ValueType.LOCAL_TIMESTAMP, ValueType.DATE);
     }
+
+    @Test
+    void a_numeric_without_declared_digits_keeps_the_scale_of_each_value_also_after_a_first_nan() {
+        sql(
+                "create table shares (id int primary key, share numeric)",
+                "insert into shares values (1, 'NaN'), (2, 1.50), (3, 100), (4, null)");
+
+        try (TestSink target = TestSink.on(TestDatabase.POSTGRESQL)) {
+            write(
+                    target,
+                    "a",
+                    source.set("table.patterns=shares", "table.definition.header=true")
+                            .start()
+                            .readAll());
+
+            assertThat(target.texts("select share + 0 from orders order by id"))
+                    .containsExactly("NaN", "1.50", "100", "null");
+        }
+    }
 }

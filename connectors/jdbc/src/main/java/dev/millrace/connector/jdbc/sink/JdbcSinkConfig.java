@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.Patience;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.SettingException;
 import dev.millrace.connector.values.TypeNames;
@@ -51,13 +52,17 @@ public final class JdbcSinkConfig {
                         Set.copyOf(settings.getList(Settings.FIELDS_WHITELIST)),
                         declared(),
                         settings.getString(Settings.VALUE_COLUMN),
-                        settings.getBoolean(Settings.NULL_DEFAULT)),
+                        settings.getBoolean(Settings.NULL_DEFAULT),
+                        settings.getBoolean(Settings.MIXED_TYPES)),
                 upper(Settings.INSERT_MODE).equals("MULTI")
                         ? Row.Action.INSERT
                         : Row.Action.valueOf(upper(Settings.INSERT_MODE)),
                 deletes(),
                 connection.zone(),
                 upper(Settings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
+        if (rules.fields().mixesTypes() && !(dialect() instanceof SqliteDialect)) {
+            throw new SettingException(Settings.MIXED_TYPES, "only SQLite mixes types in a column: remove the setting");
+        }
         PrimaryKey.Mode mode = rules.primaryKey().mode();
         if (rules.action() != Row.Action.INSERT && mode == PrimaryKey.Mode.NONE) {
             throw new SettingException(
@@ -150,6 +155,10 @@ public final class JdbcSinkConfig {
 
     long retryBackoffMs() {
         return settings.getLong(Settings.RETRY_BACKOFF_MS);
+    }
+
+    boolean validatesConnection() {
+        return settings.getBoolean(Settings.VALIDATE);
     }
 
     boolean exactlyOnce() {

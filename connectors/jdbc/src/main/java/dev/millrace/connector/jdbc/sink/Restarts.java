@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
+import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ final class Restarts {
         }
 
         void add(SinkRecord record) {
-            if (!isComplete() && record.originalKafkaOffset() >= position.next()) {
+            if (!isComplete() && record.originalKafkaOffset() >= position.next() && !TableDefinition.isAllOf(record)) {
                 read = read.plus(RecordDigest.of(record.value()));
                 position = Mark.after(record);
                 if (config.rowRules().isIdempotent(record) || (isComplete() && !read.equals(expected))) {

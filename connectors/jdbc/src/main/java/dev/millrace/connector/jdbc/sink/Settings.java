@@ -16,6 +16,8 @@ public final class Settings {
     static final String AUTO_CREATE = "auto.create";
     static final String AUTO_EVOLVE = "auto.evolve";
     static final String EVOLVE_REQUIRED = "auto.evolve.required";
+    static final String MIXED_TYPES = "mixed.types";
+    static final String VALIDATE = "connection.validate";
     static final String TABLE_NAME_FORMAT = "table.name.format";
     static final String TABLES_MAPPING = "topics.to.tables.mapping";
     static final String TABLE_NORMALIZE = "table.name.normalize";
@@ -84,6 +86,18 @@ public final class Settings {
                     false,
                     ConfigDef.Importance.LOW,
                     "Whether auto.evolve adds the column of a required field without a default too. That column allows null.")
+            .define(
+                    MIXED_TYPES,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "For copies between SQLite databases: text, numbers and bytes keep their type in a column of another type.")
+            .define(
+                    VALIDATE,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether validation connects to the database, and refuses a wrong address, login or folder.")
             .define(
                     TABLE_NAME_FORMAT,
                     ConfigDef.Type.STRING,

@@ -180,8 +180,12 @@ final class SinkOffsets {
 
     private String definition(Connection connection) throws SQLException {
         try {
+            List<Column> columns = folded(connection, COLUMNS);
             return dialect.createTable(
-                    folded(connection, config.offsetsTable()), folded(connection, COLUMNS), ZoneOffset.UTC);
+                    folded(connection, config.offsetsTable()),
+                    columns,
+                    columns.stream().filter(Column::key).toList(),
+                    ZoneOffset.UTC);
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SinkWriter implements WaitingWriter {
 
-    /** A record and its row. A record without a row has failed, and only moves the offset. */
+    /** A record and its row. A record without a row has failed or defines a table, and only moves the offset. */
     private record Item(SinkRecord record, @Nullable Row row) {}
 
     /** The tables have changed since the rows were made. */
@@ -176,7 +177,7 @@ final class SinkWriter implements WaitingWriter {
         List<Item> items = new ArrayList<>(records.size());
         for (SinkRecord record : records) {
             try {
-                items.add(new Item(record, rows.make(record)));
+                items.add(item(record));
             } catch (RowException e) {
                 checkTables();
                 if (badRecords.failTheTask()) {
@@ -191,6 +192,14 @@ final class SinkWriter implements WaitingWriter {
             }
         }
         writeHalving(items);
+    }
+
+    private Item item(SinkRecord record) throws RowException {
+        if (TableDefinition.isAllOf(record)) {
+            rows.define(record);
+            return new Item(record, null);
+        }
+        return new Item(record, rows.make(record));
     }
 
     /** Checks once per batch whether a failure comes from an outdated table definition. */

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
@@ -11,13 +11,10 @@ import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /** Validates settings, and compares those of the mode {@code auto} with the database. Other modes need no connection. */
@@ -37,23 +34,10 @@ public final class DatabaseCheck {
      * @throws SettingException for the first mistake
      */
     public static void run(Map<String, String> settings) {
-        Map<String, String> impatient = new HashMap<>(settings);
-        impatient.put(ConnectionConfig.ATTEMPTS, "1");
-        SourceConfig config = new SourceConfig(impatient);
-        if (config.mode != SourceConfig.Mode.AUTO) {
-            return;
-        }
-        impatient.computeIfPresent(
-                ConnectionConfig.URL, (name, url) -> config.connection.dialect().withoutCreation(url.strip()));
-        try (Database database = Database.connect(new SourceConfig(impatient).connection)) {
-            try {
-                new DatabaseCheck(config, config.relationsOf(database)).check();
-            } catch (JdbiException e) {
-                throw database.failed("the database can't be read: ", e);
-            }
-        } catch (ConnectException e) {
-            throw new SettingException(
-                    ConnectionConfig.URL, String.valueOf(e.getMessage()).replace(ConnectionConfig.URL + ": ", ""));
+        SourceConfig config = new SourceConfig(settings);
+        if (config.mode == SourceConfig.Mode.AUTO) {
+            new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
+                    .run(false, database -> new DatabaseCheck(config, config.relationsOf(database)).check());
         }
     }
 

@@ -47,11 +47,11 @@ public final class JdbcSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
-        registerMetrics();
+        registerMetrics(config.mode == SourceConfig.Mode.AUTO);
         reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config));
     }
 
-    private void registerMetrics() {
+    private void registerMetrics(boolean needsAllTopics) {
         try {
             PluginMetrics metrics = context.pluginMetrics();
             if (metrics != null) {
@@ -66,6 +66,14 @@ public final class JdbcSourceTask extends SourceTask {
                         metrics.metricName(
                                 "records-remaining", "An estimate of the unread rows, or -1.", new LinkedHashMap<>()),
                         (Gauge<Long>) (config, nowMs) -> queue.isCaughtUp() ? 0 : remainingRows.getAsLong());
+                if (needsAllTopics) {
+                    metrics.addMetric(
+                            metrics.metricName(
+                                    "topics-to-create",
+                                    "The topics that the worker creates together.",
+                                    new LinkedHashMap<>()),
+                            (Gauge<String>) (config, nowMs) -> topics.get());
+                }
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");

@@ -68,6 +68,15 @@ public final class OffsetFormat {
         return with(partitions(table).get(0), TIMESTAMP, "null");
     }
 
+    /** Returns the partition of the record that stands for an empty table. The table's own offset stays free for later rows. */
+    static Map<String, String> definitionPartition(QualifiedName table) {
+        return with(partitions(table).get(0), "definition", "sent");
+    }
+
+    static Map<String, Object> completed(long nowMs) {
+        return Map.of(COMPLETED, nowMs);
+    }
+
     /** Workers find an offset by the partition's JSON text, so the order of its fields must be the same in every JVM. */
     private static Map<String, String> with(Map<String, String> partition, String field, String value) {
         Map<String, String> sorted = new TreeMap<>(partition);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -18,26 +17,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordBatches implements Cursor.Output {
 
-    private final TopicNames.Topic topic;
     private final Map<String, String> partition;
     private final OffsetFormat offsets;
-    private final RecordKeys keys;
+    private final RecordFactory records;
     private final int batchRows;
     private final @Nullable SentRows sent;
     private final Consumer<List<SourceRecord>> batches;
 
     /** @param sent null unless offsets count the rows, which have no key */
     RecordBatches(
-            TopicNames.Topic topic,
             ScanPlan plan,
-            RecordKeys keys,
+            RecordFactory records,
             @Nullable SentRows sent,
             int batchRows,
             Consumer<List<SourceRecord>> batches) {
-        this.topic = topic;
+
         this.partition = plan.partitions().get(0);
         this.offsets = plan.offsetFormat();
-        this.keys = keys;
+        this.records = records;
         this.sent = sent;
         this.batchRows = batchRows;
         this.batches = batches;
@@ -73,20 +70,7 @@ final class RecordBatches implements Cursor.Output {
             if (endsGroup) {
                 offset = isLast ? last : offsets.write(Position.after(row.key()));
             }
-            SchemaAndValue key = keys.of(row.value());
-            SourceRecord record = new SourceRecord(
-                    partition,
-                    offset,
-                    topic.name(),
-                    key.schema(),
-                    key.value(),
-                    row.value().schema(),
-                    row.value());
-            keys.addName(record.headers());
-            if (topic.table() != null) {
-                record.headers().add(topic.table());
-            }
-            batch.add(record);
+            batch.add(records.ofRow(partition, offset, row.value()));
             if (isLast || (endsGroup && batch.size() >= batchRows)) {
                 batches.accept(batch);
                 batch = new ArrayList<>();

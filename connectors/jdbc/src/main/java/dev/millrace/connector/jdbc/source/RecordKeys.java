@@ -23,10 +23,6 @@ final class RecordKeys {
         this.column = fields.size() == 1 ? KeyColumn.header(fields.get(0)) : null;
     }
 
-    boolean isEmpty() {
-        return fields.isEmpty();
-    }
-
     /** Adds the name of a key that is a single value. */
     void addName(Headers headers) {
         if (column != null) {

@@ -23,10 +23,12 @@ import dev.millrace.connector.jdbc.source.scan.Watermark;
 import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -83,18 +85,44 @@ final class ScanFactory {
                     relation
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
-        RecordKeys keys = new RecordKeys(planner.recordKey());
         // A schema registry would refuse the field of a later column that is NOT NULL.
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
-        RowReader reader =
-                new RowReader(relation.table(), planner.keyColumns(), session.dialect(), config.types, relaxes);
-        List<Scan> scans = planner.plan(taskStart).stream()
-                .map(plan -> scan(relation, topic, plan, reader, keys))
-                .toList();
-        return new Source(relation, topic.name(), planner.following(), scans);
+        boolean enforcesTypes = session.dialect().enforcesTypes();
+        boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
+        RowReader reader = new RowReader(
+                relation.table(), planner.keyColumns(), session.dialect(), config.types, relaxes, readsAsStored);
+        boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS);
+        // For other targets, the first row is a better guess than a type that SQLite does not enforce.
+        RecordFactory records = new RecordFactory(
+                topic,
+                planner.recordKey(),
+                defines && (enforcesTypes || readsAsStored) ? reader::declaredSchema : null);
+        List<Scan> scans = new ArrayList<>();
+        boolean hasOffset = false;
+        for (ScanPlan plan : planner.plan(taskStart)) {
+            Map<String, ?> offset = offset(plan.partitions());
+            hasOffset |= offset != null;
+            scans.add(scan(relation, plan, offset, reader, records));
+        }
+        Runnable afterFirstRound = defines && table != null && !hasOffset
+                ? () -> defineIfEmpty(table, reader.schemaOf(relation.columns()), records)
+                : () -> {};
+        return new Source(relation, topic.name(), planner.following(), scans, afterFirstRound);
     }
 
-    private Scan scan(Relation relation, TopicNames.Topic topic, ScanPlan plan, RowReader reader, RecordKeys keys) {
+    private void defineIfEmpty(QualifiedName table, Schema columns, RecordFactory records) {
+        Map<String, String> partition = OffsetFormat.definitionPartition(table);
+        if (!records.hasMadeRows() && !columns.fields().isEmpty() && offset(List.of(partition)) == null) {
+            send(List.of(records.ofDefinition(partition, OffsetFormat.completed(clock.millis()), columns)));
+        }
+    }
+
+    private Scan scan(
+            Relation relation,
+            ScanPlan plan,
+            @Nullable Map<String, ?> offset,
+            RowReader reader,
+            RecordFactory records) {
         KeysetQueries queries = new KeysetQueries(
                 relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
         // Rows that are read again are then upserted, or left out.
@@ -102,17 +130,16 @@ final class ScanFactory {
                 config.mode == SourceConfig.Mode.AUTO && plan.key().isEmpty();
         SortedRows rows =
                 new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions(), !resumesWithoutKey);
-        Map<String, ?> offset = offset(plan);
-        SentRows sent = resumesWithoutKey && keys.isEmpty() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
+        SentRows sent = resumesWithoutKey && !records.hasKeys() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         Cursor cursor = new Cursor(
                 rows,
-                start(plan, keys, offset),
+                start(plan, records.hasKeys(), offset),
                 batchRows,
-                new RecordBatches(topic, plan, keys, sent, batchRows, this::send));
+                new RecordBatches(plan, records, sent, batchRows, this::send));
         if (plan.kind() instanceof ScanPlan.Bulk bulk) {
             if (bulk.intervalMs() == Scan.ONCE && cursor.position().completedAtMs() == null) {
-                remaining.expect(topic.name(), relations.estimateRows(relation));
+                remaining.expect(records.topic(), relations.estimateRows(relation));
             }
             return new BulkScan(cursor, !plan.key().isEmpty(), bulk.intervalMs(), clock);
         }
@@ -139,10 +166,12 @@ final class ScanFactory {
                 config.waitsForTransactions() ? () -> session.openTransactions(writersOnly) : List::of, delayMs, clock);
     }
 
-    private @Nullable Map<String, ?> offset(ScanPlan plan) {
-        for (Map<String, String> partition : plan.partitions()) {
+    /** Returns the offset of the first partition that has one. Each look-up of stored offsets asks the brokers. */
+    private @Nullable Map<String, ?> offset(List<Map<String, String>> partitions) {
+        Map<Map<String, String>, Map<String, Object>> stored = storedOffsets.offsets(partitions);
+        for (Map<String, String> partition : partitions) {
             Map<String, ?> offset =
-                    sentOffsets.containsKey(partition) ? sentOffsets.get(partition) : storedOffsets.offset(partition);
+                    sentOffsets.containsKey(partition) ? sentOffsets.get(partition) : stored.get(partition);
             if (offset != null) {
                 return offset;
             }
@@ -150,12 +179,12 @@ final class ScanFactory {
         return null;
     }
 
-    private Position start(ScanPlan plan, RecordKeys keys, @Nullable Map<String, ?> offset) {
+    private Position start(ScanPlan plan, boolean hasKeys, @Nullable Map<String, ?> offset) {
         if (offset == null) {
             return Position.after(plan.initial());
         }
         if (config.mode == SourceConfig.Mode.AUTO
-                && keys.isEmpty()
+                && !hasKeys
                 && !plan.offsetFormat().hasOrderOf(offset)) {
             throw new ConnectException(
                     "its rows have no key and were read with another cursor, so they would double; restore "

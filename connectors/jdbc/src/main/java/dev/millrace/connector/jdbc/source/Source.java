@@ -24,9 +24,11 @@ final class Source {
     private final Set<TableName> references;
     private final List<Scan> scans;
     private final List<Source> parents = new ArrayList<>();
+    private final Runnable afterFirstRound;
     private boolean hasBeenRead;
 
-    Source(Relation relation, String topic, Following following, List<Scan> scans) {
+    Source(Relation relation, String topic, Following following, List<Scan> scans, Runnable afterFirstRound) {
+        this.afterFirstRound = afterFirstRound;
         this.name = relation.toString();
         this.topic = topic;
         this.following = following;
@@ -100,7 +102,10 @@ final class Source {
                 scan.step();
             }
         }
-        hasBeenRead |= isCaughtUp();
+        if (!hasBeenRead && isCaughtUp()) {
+            afterFirstRound.run();
+            hasBeenRead = true;
+        }
     }
 
     boolean isCaughtUp() {

@@ -133,9 +133,12 @@ public final class SourceConfig extends AbstractConfig {
         if (getBoolean(SourceSettings.NUMERIC_PRECISION_MAPPING)) {
             return NumericMapping.PRECISION_ONLY;
         }
-        boolean losesScale = "false".equalsIgnoreCase(settings.get("value.converter.schemas.enable"))
-                && !"numeric".equalsIgnoreCase(settings.get("value.converter.decimal.format"));
-        return losesScale ? NumericMapping.BEST_FIT_OR_STRING : NumericMapping.NONE;
+        if (!"false".equalsIgnoreCase(settings.get("value.converter.schemas.enable"))) {
+            return mode == Mode.AUTO ? NumericMapping.EXACT : NumericMapping.NONE;
+        }
+        return "numeric".equalsIgnoreCase(settings.get("value.converter.decimal.format"))
+                ? NumericMapping.NONE
+                : NumericMapping.BEST_FIT_OR_STRING;
     }
 
     /** Returns false if the rows are known to have no key at which a task could go on. */

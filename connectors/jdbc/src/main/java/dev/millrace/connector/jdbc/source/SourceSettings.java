@@ -45,6 +45,8 @@ public final class SourceSettings {
     static final String TOPIC_PREFIX = "topic.prefix";
     static final String TOPIC_FORMAT = "topic.name.format";
     static final String TABLE_HEADER = "table.name.header";
+    static final String TABLE_DEFINITIONS = "table.definition.header";
+    static final String MIXED_TYPES = "mixed.types";
     static final String PK_MODE = "pk.mode";
     static final String REQUIRED_COLUMNS = "required.columns";
     static final String PK_FIELDS = "pk.fields";
@@ -235,6 +237,18 @@ public final class SourceSettings {
                         Importance.LOW,
                         "Whether a table's name with blanks, accents or signs travels in a header, so that the JDBC sink keeps it.")
                 .define(
+                        TABLE_DEFINITIONS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether a table's columns travel in a header, so that the JDBC sink creates empty tables too. An empty table then has one record without key and value.")
+                .define(
+                        MIXED_TYPES,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "For copies between SQLite databases: a value that the JDBC sink would store in another form, such as a time in seconds, keeps its stored type.")
+                .define(
                         PK_MODE,
                         ConfigDef.Type.STRING,
                         "none",
@@ -257,9 +271,16 @@ public final class SourceSettings {
                         NUMERIC_MAPPING,
                         ConfigDef.Type.STRING,
                         "auto",
-                        in("auto", "none", "precision_only", "best_fit", "best_fit_or_string", "best_fit_eager_double"),
+                        in(
+                                "auto",
+                                "none",
+                                "precision_only",
+                                "best_fit",
+                                "best_fit_or_string",
+                                "best_fit_eager_double",
+                                "exact"),
                         Importance.MEDIUM,
-                        "The type of decimals: auto, none, precision_only, best_fit, best_fit_or_string or best_fit_eager_double.")
+                        "The type of decimals: auto, none, precision_only, best_fit, best_fit_or_string, best_fit_eager_double or exact.")
                 .define(
                         GRANULARITY,
                         ConfigDef.Type.STRING,

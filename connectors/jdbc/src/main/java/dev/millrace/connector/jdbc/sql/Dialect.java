@@ -110,6 +110,11 @@ public interface Dialect {
         return url;
     }
 
+    /** Returns whether a URL {@linkplain #withoutCreation without creation} has failed only because the database is not created yet. */
+    default boolean isYetToBeCreated(SQLException failure, String url) {
+        return false;
+    }
+
     /** Returns the URL without the part that may contain a password. */
     String shown(String url);
 
@@ -278,10 +283,11 @@ public interface Dialect {
     /**
      * Returns a CREATE TABLE statement.
      *
+     * @param keys the columns of the primary key, in its order
      * @param zone in which default values that are moments are stored
      */
-    default String createTable(TableName table, List<Column> columns, ZoneId zone) throws ValueException {
-        List<Column> keys = columns.stream().filter(Column::key).toList();
+    default String createTable(TableName table, List<Column> columns, List<Column> keys, ZoneId zone)
+            throws ValueException {
         StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + quote(table) + " (");
         for (Column column : columns) {
             sql.append(definition(column, keys, zone)).append(", ");

@@ -96,6 +96,11 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
+    public boolean isYetToBeCreated(SQLException failure, String url) {
+        return failure.getErrorCode() == DATABASE_NOT_FOUND && !url.matches("(?is).*;IFEXISTS=TRUE.*");
+    }
+
+    @Override
     public String shown(String url) {
         return Printable.line(H2Url.of(url).database());
     }

@@ -170,9 +170,10 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public String createTable(TableName table, List<Column> columns, ZoneId zone) throws ValueException {
+    public String createTable(TableName table, List<Column> columns, List<Column> keys, ZoneId zone)
+            throws ValueException {
         // Other engines have no transactions.
-        return Dialect.super.createTable(table, columns, zone) + " ENGINE=InnoDB";
+        return Dialect.super.createTable(table, columns, keys, zone) + " ENGINE=InnoDB";
     }
 
     @Override

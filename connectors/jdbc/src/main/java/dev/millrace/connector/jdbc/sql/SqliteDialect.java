@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.values.Printable;
+import java.io.File;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class SqliteDialect implements Dialect {
     private static final Set<String> RUNNING_CODE = Set.of("enable_load_extension", "temp_store_directory");
 
     private static final int CANT_OPEN = 14;
+    private static final int NOT_A_DATABASE = 26;
 
     /** Result codes for a busy or locked file, failed input or output, a full disk, and one that can't be opened. */
     private static final Set<Integer> TRANSIENT = Set.of(5, 6, 10, 13, CANT_OPEN, 15);
@@ -39,6 +41,23 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String withoutCreation(String url) {
         return url.contains("mode=") ? url : url + (url.contains("?") ? "&" : "?") + "open_mode=2";
+    }
+
+    @Override
+    public boolean isYetToBeCreated(SQLException failure, String url) {
+        File file = file(url);
+        File folder = file.getParentFile();
+        return !file.exists() && folder != null && folder.isDirectory() && folder.canWrite();
+    }
+
+    private static File file(String url) {
+        String name = UrlSettings.of(url, true).database().replaceFirst("(?i)^jdbc:sqlite:", "");
+        return new File(
+                        name.startsWith("file:")
+                                ? UrlSettings.decoded(
+                                        name.substring("file:".length()).replace("+", "%2B"))
+                                : name)
+                .getAbsoluteFile();
     }
 
     @Override
@@ -118,6 +137,14 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String explain(SQLException failure, String url) {
         String message = String.valueOf(failure.getMessage());
+        File folder = file(url).getParentFile();
+        // The driver itself reports a missing folder, without a code.
+        if ((code(failure) == 0 || code(failure) == CANT_OPEN) && folder != null && !folder.isDirectory()) {
+            return Printable.line("the folder " + folder + " does not exist; create it, or correct the path");
+        }
+        if (code(failure) == NOT_A_DATABASE) {
+            return "the file of " + shown(url) + " is no SQLite database; correct the path";
+        }
         if (code(failure) == CANT_OPEN) {
             return "the file of " + shown(url) + " can't be opened; check its path and its permissions";
         }

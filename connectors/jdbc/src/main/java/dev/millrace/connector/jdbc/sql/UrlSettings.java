@@ -59,7 +59,7 @@ record UrlSettings(String database, Map<String, String> credentials, List<Settin
         return new UrlSettings(database, credentials, settings);
     }
 
-    private static String decoded(String text) {
+    static String decoded(String text) {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {

@@ -17,7 +17,6 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.time.ZoneId;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,12 +41,14 @@ final class ColumnValues {
     private static final Pattern JSON_LIST = Pattern.compile("\\s*\\[(?!-?\\d+:)");
 
     private final SqlTypes types;
+    private final boolean mixesTypes;
     private final TimeValues times;
     private @Nullable Loss loss;
 
-    ColumnValues(SqlTypes types, ZoneId zone, ZoneId dateZone) {
+    ColumnValues(SqlTypes types, RowRules rules) {
+        this.mixesTypes = rules.fields().mixesTypes();
         this.types = types;
-        this.times = new TimeValues(zone, dateZone, types.otherTimeText(), noted -> loss = noted);
+        this.times = new TimeValues(rules.zone(), rules.dateZone(), types.otherTimeText(), noted -> loss = noted);
     }
 
     /**
@@ -76,10 +77,16 @@ final class ColumnValues {
                 Objects.requireNonNull(ConnectValues.toJava(keepsCarrier(column, schema) ? null : schema, given));
         if (schema == null && column.isTemporal()) {
             value = times.fit(column, value instanceof Number ? TimeValues.ofCount(column, value) : value);
-        } else if (!types.takes(column, value)) {
+        } else if (!types.takes(column, value) && !(mixesTypes && keepsType(column, schema, value))) {
             value = converted(column, schema, value);
         }
         return types.driverValue(column, value);
+    }
+
+    /** SQLite itself would convert a number for a column of text or floats, and not exactly. */
+    private static boolean keepsType(ColumnType column, @Nullable Schema schema, Object value) {
+        boolean convertsNumbers = column.kind() == Kind.TEXT || column.kind() == Kind.FLOAT64;
+        return LogicalType.of(schema) == null && !(value instanceof Number && convertsNumbers);
     }
 
     /** Returns whether the column gets the number, text or bytes of a logical type, because it has no use for their meaning. */

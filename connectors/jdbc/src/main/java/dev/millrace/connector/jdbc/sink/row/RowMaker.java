@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -71,7 +73,7 @@ public final class RowMaker {
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables::find);
-        this.columnValues = new ColumnValues(types, rules.zone(), rules.dateZone());
+        this.columnValues = new ColumnValues(types, rules);
     }
 
     /**
@@ -98,6 +100,35 @@ public final class RowMaker {
             return partial(target, values);
         }
         return new Row(record.value() == null ? Row.Action.DELETE : rules.actionOf(record), target, values, null);
+    }
+
+    /** Creates a missing table from the {@link TableDefinition} in a record, if it has one. */
+    public void define(SinkRecord record) throws RowException {
+        try {
+            TableDefinition definition = TableDefinition.of(record);
+            if (definition != null) {
+                tables.createIfMissing(shapes.of(withSchemas(record, definition)));
+            }
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
+    }
+
+    private static SinkRecord withSchemas(SinkRecord record, TableDefinition definition) {
+        Schema columns = definition.columns();
+        SchemaBuilder keyColumns = SchemaBuilder.struct();
+        definition
+                .key()
+                .forEach(name -> keyColumns.field(name, columns.field(name).schema()));
+        Schema key = definition.key().isEmpty() ? null : keyColumns.build();
+        return record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                key,
+                key == null ? null : new Struct(key),
+                columns,
+                new Struct(columns),
+                record.timestamp());
     }
 
     /** Forgets the known tables, which may have changed. */
@@ -170,6 +201,7 @@ public final class RowMaker {
         ShapeKey key = new ShapeKey(topic, copy(keyForm), copy(valueForm), keyColumn);
         Mapping mapping = mappings.get(key);
         if (mapping == null) {
+            define(record);
             mapping = mapping(shapes.of(record), record.value() == null);
             if (mappings.size() >= SHAPES_MAX) {
                 mappings.clear();

@@ -30,8 +30,10 @@ public record RowRules(
      * @param declared types of the fields of values without a schema; empty to use those of the table
      * @param valueColumn the column for a value that has no fields; empty to refuse such values
      * @param defaults whether a null field is written as its default value
+     * @param mixesTypes whether plain values keep their types in any column
      */
-    public record Fields(Set<String> whitelist, List<Column> declared, String valueColumn, boolean defaults) {
+    public record Fields(
+            Set<String> whitelist, List<Column> declared, String valueColumn, boolean defaults, boolean mixesTypes) {
 
         boolean includes(String name) {
             return whitelist.isEmpty() || whitelist.contains(name);

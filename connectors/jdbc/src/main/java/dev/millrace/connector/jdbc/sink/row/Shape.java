@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs keys first
  * @param keyInValue the value's field for the key's column, if the settings don't name that column; it must equal the key
+ * @param order the order of the columns in a new table; those that it lacks come first
  */
 record Shape(
         String topic,
         TableName table,
         List<Input> inputs,
-        @Nullable Input keyInValue) {
+        @Nullable Input keyInValue,
+        List<String> order) {
 
     /** Reads one column's value from a record. */
     interface Source {

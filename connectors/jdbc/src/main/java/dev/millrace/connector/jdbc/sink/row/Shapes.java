@@ -74,7 +74,10 @@ final class Shapes {
         if (inputs.isEmpty()) {
             throw new RowException("no field is left to write; see fields.whitelist");
         }
-        return new Shape(record.topic(), table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null);
+        List<String> order =
+                rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? List.copyOf(value.keySet()) : List.of();
+        return new Shape(
+                record.topic(), table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null, order);
     }
 
     /** Returns whether the key is a single value whose column the settings don't name. */

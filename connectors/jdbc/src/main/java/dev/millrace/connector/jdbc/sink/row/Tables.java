@@ -11,6 +11,7 @@ import dev.millrace.connector.values.ValueException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,13 @@ public final class Tables {
             return new Target(table, columns, (int) keys);
         } catch (ValueException e) {
             throw new RowException("table " + shape.table() + ": the default of " + e.getMessage());
+        }
+    }
+
+    /** Creates the table of a shape if it is missing and the settings allow it. */
+    void createIfMissing(Shape shape) throws RowException, ValueException {
+        if (rules.creates() && find(shape.table()) == null) {
+            create(shape);
         }
     }
 
@@ -191,11 +199,16 @@ public final class Tables {
         for (Column column : columns) {
             checkLength("column", column.name(), "the ReplaceField transform");
         }
-        String sql = dialect.createTable(name, columns, rules.zone());
+        List<Column> keys = columns.stream().filter(Column::key).toList();
+        List<String> order = shape.order().stream().map(this::created).toList();
+        List<Column> ordered = columns.stream()
+                .sorted(Comparator.comparingInt(column -> order.indexOf(column.name())))
+                .toList();
+        String sql = dialect.createTable(name, ordered, keys, rules.zone());
         LOG.info(
                 "creates table={} columns={}",
                 name,
-                Printable.line(columns.stream().map(Column::name).toList().toString()));
+                Printable.line(ordered.stream().map(Column::name).toList().toString()));
         define(sql, () -> find(shape.table()) != null);
         Catalog.Table table = find(shape.table());
         if (table == null) {

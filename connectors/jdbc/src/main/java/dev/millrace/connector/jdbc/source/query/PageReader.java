@@ -72,10 +72,10 @@ final class PageReader {
         return new Page(rows, wideBytes >= 0);
     }
 
-    /** SQLite takes the type of a column without one from the current row. */
+    /** SQLite takes the type of a column without one from the current row. A copy of stored values needs no such guess. */
     private void begin() throws SQLException {
         reader.begin(
-                selection.transfer() == Transfer.IN_PROCESS
+                selection.transfer() == Transfer.IN_PROCESS && !reader.readsAsStored()
                         ? queries.relation().describe(result.getMetaData(), fieldCount, queries.dialect())
                         : selection.columns().stream()
                                 .map(Selection.Column::described)

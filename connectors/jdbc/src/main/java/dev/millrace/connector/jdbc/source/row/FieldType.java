@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,24 @@ record FieldType(SchemaBuilder schema, UnaryOperator<Object> conversion) {
     /** Returns a type that changes no value. */
     static FieldType exact(LogicalType type) {
         SchemaBuilder schema = type.builder();
-        return new FieldType(schema, value -> {
-            try {
-                return Objects.requireNonNull(ConnectValues.toConnect(schema, value));
-            } catch (ValueException e) {
-                return Inexact.UNFIT;
-            }
-        });
+        return new FieldType(schema, value -> toConnect(schema, value));
+    }
+
+    static FieldType variableScaleDecimal() {
+        SchemaBuilder schema = LogicalType.VARIABLE_SCALE_DECIMAL.builder();
+        Schema required = schema.build();
+        Schema optional =
+                LogicalType.VARIABLE_SCALE_DECIMAL.builder().optional().build();
+        // A struct must have the schema of its field, which may yet become optional.
+        return new FieldType(schema, value -> toConnect(schema.isOptional() ? optional : required, value));
+    }
+
+    private static Object toConnect(Schema schema, Object value) {
+        try {
+            return Objects.requireNonNull(ConnectValues.toConnect(schema, value));
+        } catch (ValueException e) {
+            return Inexact.UNFIT;
+        }
     }
 
     @Nullable

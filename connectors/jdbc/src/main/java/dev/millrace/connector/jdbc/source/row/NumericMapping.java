@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
+import dev.millrace.connector.jdbc.source.dialect.ValueKind;
 import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
@@ -14,21 +15,31 @@ public enum NumericMapping {
     PRECISION_ONLY,
     BEST_FIT,
     BEST_FIT_OR_STRING,
-    BEST_FIT_EAGER_DOUBLE;
+    BEST_FIT_EAGER_DOUBLE,
+    /** Like {@link #NONE}, but each value of a column without declared digits has its own scale. */
+    EXACT;
 
     private static final int INT64_DIGITS = 18;
 
     /** A double tells all decimals with this many digits apart. */
     private static final int FLOAT64_DIGITS = 15;
 
+    /** Returns whether the field of a column holds decimals of any scale. */
+    boolean hasAnyScale(ResultType column) {
+        return this == EXACT && column.kind() == ValueKind.DECIMAL && column.precision() == 0;
+    }
+
     FieldType fieldType(ResultType column) {
+        if (hasAnyScale(column)) {
+            return FieldType.variableScaleDecimal();
+        }
         int digits = column.precision() == 0 ? Integer.MAX_VALUE : column.precision();
-        if (this != NONE && column.scale() == 0 && digits <= INT64_DIGITS) {
+        if (this != NONE && this != EXACT && column.scale() == 0 && digits <= INT64_DIGITS) {
             return wholeNumber(digits);
         }
         boolean isDouble =
                 switch (this) {
-                    case NONE, PRECISION_ONLY -> false;
+                    case NONE, EXACT, PRECISION_ONLY -> false;
                     case BEST_FIT, BEST_FIT_OR_STRING -> digits <= FLOAT64_DIGITS;
                     case BEST_FIT_EAGER_DOUBLE -> column.scale() > 0;
                 };

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Printable;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class RowReader {
     private final SourceDialect dialect;
     private final TypeMapping mapping;
     private final boolean relaxes;
+    private final boolean readsAsStored;
 
     /** Converters cache their work by the identity of a schema. */
     private final Map<List<Slot>, Shape> shapes = new HashMap<>();
@@ -56,13 +58,16 @@ public final class RowReader {
      * @param table null for a query
      * @param keyColumns tell rows apart, so a changed value could merge two rows in a target
      * @param relaxes whether the fields of all other columns are optional
+     * @param readsAsStored whether values of SQLite keep their stored type, for a copy that mixes types too
      */
     public RowReader(
             @Nullable TableName table,
             Set<String> keyColumns,
             SourceDialect dialect,
             TypeMapping mapping,
-            boolean relaxes) {
+            boolean relaxes,
+            boolean readsAsStored) {
+        this.readsAsStored = readsAsStored;
         this.relaxes = relaxes;
         this.table = table;
         this.keyColumns = keyColumns;
@@ -72,7 +77,25 @@ public final class RowReader {
 
     /** Prepares to read a result that begins with these columns. The table may have been altered since the last one. */
     public void begin(List<ResultColumn> columns) {
-        declared = shape(columns.stream()
+        declared = declaredShape(columns);
+    }
+
+    public boolean readsAsStored() {
+        return readsAsStored;
+    }
+
+    /** Returns the schema of the rows whose values fit these columns. */
+    public Schema schemaOf(List<ResultColumn> columns) {
+        return declaredShape(columns).schema();
+    }
+
+    /** Returns the schema of the rows that fit the columns of the last result. */
+    public Schema declaredSchema() {
+        return declared.schema();
+    }
+
+    private Shape declaredShape(List<ResultColumn> columns) {
+        return shape(columns.stream()
                 .map(column -> new Slot(mayBecomeNull(column) ? column.holding(null) : column, mapping))
                 .toList());
     }
@@ -88,9 +111,8 @@ public final class RowReader {
         @Nullable Object[] values = new Object[shape.slots().size()];
         for (int i = 0; i < values.length; i++) {
             ResultColumn column = shape.slots().get(i).column();
-            ResultType type = column.type();
-            Object value = type.array() ? dialect.readArray(row, i + 1, type) : dialect.read(row, i + 1, type.kind());
-            if (!column.holds(value)) {
+            Object value = value(row, i + 1, column.type());
+            if (!holds(column, value)) {
                 warn(column, null);
                 column = column.holding(value);
                 shape = replace(shape, i, new Slot(column, mapping));
@@ -118,8 +140,21 @@ public final class RowReader {
         return struct;
     }
 
+    private @Nullable Object value(ResultSet row, int column, ResultType type) throws SQLException {
+        if (type.array()) {
+            return dialect.readArray(row, column, type);
+        }
+        return readsAsStored
+                ? StoredValues.read(dialect, row, column, type.kind())
+                : dialect.read(row, column, type.kind());
+    }
+
+    private boolean holds(ResultColumn column, @Nullable Object value) {
+        return (value instanceof BigDecimal && mapping.numeric().hasAnyScale(column.type())) || column.holds(value);
+    }
+
     private void warn(ResultColumn column, @Nullable Loss loss) {
-        if (!warnings.add(new Warning(column.name(), loss))) {
+        if (readsAsStored || !warnings.add(new Warning(column.name(), loss))) {
             return;
         }
         String name = Printable.line(column.name()) + " of " + (table == null ? "the query" : "table " + table);

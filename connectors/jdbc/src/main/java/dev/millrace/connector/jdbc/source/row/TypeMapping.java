@@ -45,7 +45,7 @@ public record TypeMapping(
     /** Returns the mapping whose fields have no stand-ins for values. */
     TypeMapping exact() {
         return new TypeMapping(
-                NumericMapping.NONE,
+                numeric == NumericMapping.EXACT ? numeric : NumericMapping.NONE,
                 keepsTimes() ? granularity : TimestampGranularity.EXACT,
                 zone,
                 granularity == TimestampGranularity.EXACT_LOCAL);

@@ -1,0 +1,46 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.ConnectionCheck;
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.values.SettingException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+
+/** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
+public final class TargetCheck {
+
+    private TargetCheck() {}
+
+    /**
+     * Checks the settings.
+     *
+     * @throws SettingException for the first mistake
+     */
+    public static void run(Map<String, String> settings) {
+        JdbcSinkConfig config = new JdbcSinkConfig(settings);
+        TableName offsets = config.offsetsTable();
+        if (config.validatesConnection()) {
+            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection())
+                    .run(
+                            true,
+                            database -> database.run(handle -> {
+                                if (config.exactlyOnce() && offsets.parts().size() == 1) {
+                                    requireSchema(handle.getConnection());
+                                    // Fails for a file that is no database, and for a URL of MySQL that names none.
+                                    Catalog.find(handle.getConnection(), config.dialect(), offsets);
+                                }
+                            }));
+        }
+    }
+
+    private static void requireSchema(Connection connection) throws SQLException {
+        if (connection.getMetaData().supportsSchemasInTableDefinitions() && connection.getSchema() == null) {
+            throw new SettingException(
+                    ConnectionConfig.URL,
+                    "its schema does not exist, or the user may not use it: create it, or correct currentSchema");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.TableDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the records of one table or query, with their keys and headers. Reading thread only. */
+final class RecordFactory {
+
+    /** Enough for a first record in each partition. */
+    private static final int FIRST_RECORDS = 1_000;
+
+    private final TopicNames.Topic topic;
+    private final List<String> key;
+    private final RecordKeys keys;
+    private final @Nullable Supplier<Schema> declared;
+    private long count;
+
+    /**
+     * @param declared the schema of rows that fit their columns. If it is set, the first records with another schema, as for the
+     *     decimal NaN, have the table's definition: a sink would create the table for their types
+     */
+    RecordFactory(TopicNames.Topic topic, List<String> key, @Nullable Supplier<Schema> declared) {
+        this.topic = topic;
+        this.key = key;
+        this.keys = new RecordKeys(key);
+        this.declared = declared;
+    }
+
+    String topic() {
+        return topic.name();
+    }
+
+    boolean hasKeys() {
+        return !key.isEmpty();
+    }
+
+    boolean hasMadeRows() {
+        return count > 0;
+    }
+
+    SourceRecord ofRow(Map<String, String> partition, Map<String, ?> offset, Struct row) {
+        SchemaAndValue rowKey = keys.of(row);
+        SourceRecord record =
+                new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), row.schema(), row);
+        keys.addName(record.headers());
+        addTableName(record);
+        if (count++ < FIRST_RECORDS && declared != null && !declared.get().equals(row.schema())) {
+            record.headers().add(new TableDefinition(declared.get(), key).header());
+        }
+        return record;
+    }
+
+    /** Returns the record that stands for an empty table. */
+    SourceRecord ofDefinition(Map<String, String> partition, Map<String, ?> offset, Schema columns) {
+        SourceRecord record = new SourceRecord(partition, offset, topic.name(), null, null);
+        addTableName(record);
+        record.headers().add(new TableDefinition(columns, key).header());
+        return record;
+    }
+
+    private void addTableName(SourceRecord record) {
+        if (topic.table() != null) {
+            record.headers().add(topic.table());
+        }
+    }
+}
