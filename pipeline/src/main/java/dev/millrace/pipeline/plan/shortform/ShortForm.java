@@ -8,6 +8,7 @@ import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.plan.shortform.type.DatabaseCopies;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.SinkType;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
@@ -77,11 +78,20 @@ public final class ShortForm {
                 converters.add(pipeline.places().place("connectors", name), subscription.topics());
             }
         });
+        List<Subscription> others = List.copyOf(readers);
+        List<DatabaseCopies.End> sinks = new ArrayList<>();
         for (Sink sink : pipeline.shortForm().sinks()) {
             Subscription subscription = wiring.of(sink);
             readers.add(subscription);
-            addSink(sink, subscription, finite);
+            sinks.add(new DatabaseCopies.End(addSink(sink, subscription, finite), subscription.topics()));
         }
+        DatabaseCopies.addTo(
+                sources.stream()
+                        .map(source -> new DatabaseCopies.End(
+                                source.draft(), source.writer().known()))
+                        .toList(),
+                sinks,
+                written -> wiring.mayBeRead(written, others));
         sources.forEach(source -> wiring.requireRead(source.writer(), readers));
         drafts.forEach(converters::addTo);
         return assemble(finite, jobs());
@@ -98,7 +108,7 @@ public final class ShortForm {
                 source, type, draft, Writer.ofSource(source.endpoint().place(), type, draft.config())));
     }
 
-    private void addSink(Sink sink, Subscription subscription, boolean finite) {
+    private Draft addSink(Sink sink, Subscription subscription, boolean finite) {
         SinkType type = Types.of(sink);
         Draft draft = draft(sink.endpoint(), type.connectorClass());
         var input = new SinkType.Input(subscription.topics(), finite);
@@ -122,6 +132,7 @@ public final class ShortForm {
         badRecords.addTo(draft, subscription);
         converters.add(sink.endpoint().place(), input.topics());
         sources.forEach(source -> connect(source, draft, type, input));
+        return draft;
     }
 
     /** Refuses a sink that writes to a source's input, and makes the source check the columns that the sink reads. */
@@ -165,7 +176,8 @@ public final class ShortForm {
         var draft = new Draft(
                 endpoint,
                 PartNames.onWorkers(pipeline, endpoint.name()),
-                directory == null ? pipeline.directory() : Path.of(directory));
+                directory == null ? pipeline.directory() : Path.of(directory),
+                pipeline.variables().get("data.dir"));
         draft.set("connector.class", connectorClass, endpoint.at("type"));
         drafts.add(draft);
         return draft;
@@ -174,14 +186,15 @@ public final class ShortForm {
     /** Returns all writers, and declares the known topics of sources and jobs, so that an empty input has its topic. */
     private List<Writer> writers() {
         List<Writer> writers = new ArrayList<>();
-        sources.forEach(source -> writers.add(source.writer()));
-        for (String job : pipeline.jobs().keySet()) {
-            writers.add(Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job)));
+        for (SourcePart source : sources) {
+            writers.add(source.writer());
+            declare(source.writer(), source.type().topicConfig());
         }
-        writers.stream()
-                .flatMap(writer -> writer.known().stream())
-                .filter(Topics::isOne)
-                .forEach(topic -> declare(topic.start()));
+        for (String job : pipeline.jobs().keySet()) {
+            Writer writer = Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job));
+            writers.add(writer);
+            declare(writer, Map.of());
+        }
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
                 writers.add(
@@ -192,8 +205,10 @@ public final class ShortForm {
         return writers;
     }
 
-    private void declare(String topic) {
-        topics.putIfAbsent(topic, new Pipeline.Topic(null, null, Map.of()));
+    private void declare(Writer writer, Map<String, String> config) {
+        writer.known().stream()
+                .filter(Topics::isOne)
+                .forEach(topic -> topics.putIfAbsent(topic.start(), new Pipeline.Topic(null, null, config)));
     }
 
     private boolean isFinite() {

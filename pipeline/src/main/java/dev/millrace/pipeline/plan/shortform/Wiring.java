@@ -172,15 +172,23 @@ final class Wiring {
 
     /** Refuses a source that is meant for a sink or job, and that none reads. */
     void requireRead(Writer source, List<Subscription> readers) {
-        boolean areKnown = jobs.keySet().containsAll(pipeline.jobs().keySet()) && source.topics() != null;
-        boolean isRead = source.known().stream()
-                .anyMatch(topics -> readers.stream().anyMatch(reader -> reader.reads(topics))
-                        || pipeline.topics().keySet().stream().anyMatch(topics::includes));
-        if (areKnown && !readers.isEmpty() && !isRead) {
+        boolean isRead = source.known().stream().anyMatch(topics -> mayBeRead(topics, readers));
+        if (source.topics() != null && !readers.isEmpty() && !isRead) {
             throw source.place()
                     .error("no sink or job reads it: add it to a sink's from:, or declare its topic under topics: for"
                             + " other readers");
         }
+    }
+
+    /** Returns whether one of these readers, an unknown job, or a program outside the pipeline may read some topics. */
+    boolean mayBeRead(Topics topics, List<Subscription> readers) {
+        return !areJobsKnown()
+                || readers.stream().anyMatch(reader -> reader.reads(topics))
+                || pipeline.topics().keySet().stream().anyMatch(topics::includes);
+    }
+
+    private boolean areJobsKnown() {
+        return jobs.keySet().containsAll(pipeline.jobs().keySet());
     }
 
     private boolean hasUnknownWriter() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabasesTest {
 
@@ -43,5 +44,32 @@ class DatabasesTest {
     void a_source_leaves_out_the_tables_that_a_sink_writes_to_its_database(String source, String sink, String excluded)
             throws IOException {
         assertThat(expand(source, sink).get("p-shop").get("table.exclude.list")).isEqualTo(excluded);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        url: 'jdbc:sqlite:a'                      | url: 'jdbc:sqlite:b'             | true | true | true
+        url: 'jdbc:sqlite:a', where: value.paid   | url: 'jdbc:sqlite:b'             | true |      | true
+        url: 'jdbc:sqlite:a'                      | url: 'DB'                        | true |      |
+        url: 'DB'                                 | url: 'jdbc:sqlite:b'             | true |      |
+        url: 'DB', select: {a: '1'}               | url: 'jdbc:sqlite:b'             |      |      |
+        url: 'DB'                                 | url: 'DB2', select: {a: '1'}     |      |      |
+        url: 'DB'                                 | path: out                        |      |      |
+        """)
+    void only_a_plain_copy_has_definitions_and_only_one_in_sqlite_mixes_types(
+            String source, String sink, String defines, String readsMixed, String writesMixed) throws IOException {
+        Map<String, Map<String, String>> connectors = expand(source, sink);
+
+        assertThat(connectors.get("p-shop").get("table.definition.header")).isEqualTo(defines);
+        assertThat(connectors.get("p-shop").get("mixed.types")).isEqualTo(readsMixed);
+        assertThat(connectors.get("p-copy").get("mixed.types")).isEqualTo(writesMixed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jobs: {join: {class: Join}}", "topics: {shop.lines: {}}"})
+    void a_table_with_another_reader_gets_no_definition(String reader) throws IOException {
+        String yaml = "name: p\nsources: {shop: {url: 'jdbc:h2:a'}}\nsinks: {copy: {url: 'jdbc:h2:b'}}\n" + reader;
+
+        assertThat(Expansion.of(folder, yaml).connectors().get("p-shop")).doesNotContainKey("table.definition.header");
     }
 }

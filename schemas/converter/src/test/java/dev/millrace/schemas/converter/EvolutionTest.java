@@ -1,8 +1,4 @@
 package dev.millrace.schemas.converter;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import org.apache.kafka.connect.data.Schema;
 
 import static dev.millrace.schemas.converter.TestTopic.order;
 import static dev.millrace.schemas.converter.TestTopic.row;
@@ -13,7 +9,11 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -34,16 +34,16 @@ class EvolutionTest {
     }
 
     @Test
-void an_odd_value_fits_beside_another_field_of_the_same_named_type() throws ValueException {
-Schema decimal = LogicalType.VARIABLE_SCALE_DECIMAL.builder().build();
-Object price = ConnectValues.toConnect(decimal, "1.50");
-topic.assertSurvives(row("net", decimal, price, "gross", decimal, price));
+    void an_odd_value_fits_beside_another_field_of_the_same_named_type() throws ValueException {
+        Schema decimal = LogicalType.VARIABLE_SCALE_DECIMAL.builder().build();
+        Object price = ConnectValues.toConnect(decimal, "1.50");
+        topic.assertSurvives(row("net", decimal, price, "gross", decimal, price));
 
-topic.assertSurvives(row("net", STRING_SCHEMA, "NaN", "gross", decimal, price));
-topic.assertSurvives(row("net", decimal, price, "gross", STRING_SCHEMA, "NaN"));
-}
+        topic.assertSurvives(row("net", STRING_SCHEMA, "NaN", "gross", decimal, price));
+        topic.assertSurvives(row("net", decimal, price, "gross", STRING_SCHEMA, "NaN"));
+    }
 
-@Test
+    @Test
     void a_refusal_names_subject_and_field_and_is_kept_for_a_while() {
         topic.registry.checksForward = true;
         topic.write(row("Order No", INT64_SCHEMA, 1L));

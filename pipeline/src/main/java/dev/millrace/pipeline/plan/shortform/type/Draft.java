@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of one source or sink, each with the key that it comes from. Its {@code config} has the last word. */
 public final class Draft {
@@ -23,13 +24,18 @@ public final class Draft {
     private final Endpoint endpoint;
     private final String connectorName;
     private final Path directory;
+    private final @Nullable String dataFolder;
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final Map<String, Place> origins = new HashMap<>();
     private final List<String> transforms = new ArrayList<>();
     private final List<String> predicates = new ArrayList<>();
 
-    /** @param directory the base of relative paths, on the workers */
-    public Draft(Endpoint endpoint, String connectorName, Path directory) {
+    /**
+     * @param directory the base of relative paths, on the workers
+     * @param dataFolder that of a run; null without one
+     */
+    public Draft(Endpoint endpoint, String connectorName, Path directory, @Nullable String dataFolder) {
+        this.dataFolder = dataFolder;
         this.endpoint = endpoint;
         this.connectorName = connectorName;
         this.directory = directory;
@@ -45,6 +51,11 @@ public final class Draft {
 
     Path directory() {
         return directory;
+    }
+
+    /** Returns whether a setting names a place in the data folder, which a run creates after its checks. */
+    boolean isInDataFolder(String setting) {
+        return dataFolder != null && get(setting).contains(dataFolder + "/");
     }
 
     /** Sets a default of the short form. */

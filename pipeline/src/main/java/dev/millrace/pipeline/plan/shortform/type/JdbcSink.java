@@ -10,6 +10,8 @@ import java.util.Set;
 /** Tables that are created and extended. Records with a key are upserted, and tombstones delete. */
 final class JdbcSink implements SinkType {
 
+    static final String CONNECTOR_CLASS = "dev.millrace.connector.jdbc.JdbcSinkConnector";
+
     private static final String TABLE = "table.name.format";
     private static final String TOPIC = "${topic}";
 
@@ -20,7 +22,7 @@ final class JdbcSink implements SinkType {
 
     @Override
     public String connectorClass() {
-        return "dev.millrace.connector.jdbc.JdbcSinkConnector";
+        return CONNECTOR_CLASS;
     }
 
     @Override
@@ -31,6 +33,9 @@ final class JdbcSink implements SinkType {
     @Override
     public void translate(Sink sink, Input input, Draft draft) {
         DatabaseUrl.set(draft);
+        if (!draft.isInDataFolder(DatabaseUrl.SETTING)) {
+            draft.set("connection.validate", "true");
+        }
         if (sink.table() != null) {
             draft.set(TABLE, sink.table(), sink.endpoint().at("table"));
         }

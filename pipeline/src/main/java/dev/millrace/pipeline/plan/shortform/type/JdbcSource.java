@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 /** Tables of a database, each as a topic, with its primary key and exact values. */
 final class JdbcSource implements SourceType {
 
+    static final String CONNECTOR_CLASS = "dev.millrace.connector.jdbc.JdbcSourceConnector";
+
+    /** Rows may be much larger than the megabyte that Kafka takes by default. Some hosted clusters allow no more than this. */
+    private static final String RECORD_BYTES_MAX = Integer.toString(8 << 20);
+
     private static final String NAMES = "table.whitelist";
     private static final String PATTERNS = "table.patterns";
     private static final String EXPRESSIONS = "table.include.list";
@@ -30,7 +35,7 @@ final class JdbcSource implements SourceType {
 
     @Override
     public String connectorClass() {
-        return "dev.millrace.connector.jdbc.JdbcSourceConnector";
+        return CONNECTOR_CLASS;
     }
 
     @Override
@@ -64,10 +69,12 @@ final class JdbcSource implements SourceType {
         draft.set("pk.mode", "auto", endpoint.at("key"));
         source.key().forEach(column -> draft.add("pk.fields", column, endpoint.at("key")));
         draft.set("timestamp.granularity", "exact_local");
+        draft.set("producer.override.max.request.size", RECORD_BYTES_MAX);
         if (!topics(draft.config()).stream().allMatch(Topics::isOne)) {
             // The pipeline can't declare these topics, and a cluster may create none by itself.
             draft.set("topic.creation.default.partitions", "-1");
             draft.set("topic.creation.default.replication.factor", "-1");
+            topicConfig().forEach((name, value) -> draft.set("topic.creation.default." + name, value));
         }
     }
 
@@ -112,6 +119,11 @@ final class JdbcSource implements SourceType {
             return named;
         }
         return prefix.isEmpty() ? List.of() : List.of(Topics.tables(prefix));
+    }
+
+    @Override
+    public Map<String, String> topicConfig() {
+        return Map.of("max.message.bytes", RECORD_BYTES_MAX);
     }
 
     @Override

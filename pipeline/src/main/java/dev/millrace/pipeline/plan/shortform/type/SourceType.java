@@ -28,6 +28,11 @@ public interface SourceType {
     /** Returns the topics that a connector writes, before its transformations; none if its config does not tell. */
     List<Topics> topics(Map<String, String> config);
 
+    /** Returns the settings of the topics that the pipeline creates for such a source. */
+    default Map<String, String> topicConfig() {
+        return Map.of();
+    }
+
     /** Returns whether a config shows that the connector reads only the input that is there at its start. */
     default boolean ends(Map<String, String> config) {
         return false;
