@@ -67,6 +67,10 @@ public final class SimulatedDisk implements Disk {
         int size;
         byte[] durable = new byte[0];
         int durableSize;
+
+        /** The number of first bytes that are equal in both versions. A force copies only the rest. */
+        int unchangedBytes;
+
         final List<Write> unforced = new ArrayList<>();
 
         Node(boolean directory) {
@@ -78,6 +82,7 @@ public final class SimulatedDisk implements Disk {
             current = ensure(current, end);
             System.arraycopy(bytes, 0, current, (int) position, bytes.length);
             size = Math.max(size, end);
+            unchangedBytes = Math.min(unchangedBytes, (int) position);
         }
 
         void resize(int newSize) {
@@ -86,17 +91,21 @@ public final class SimulatedDisk implements Disk {
                 Arrays.fill(current, newSize, size, (byte) 0);
             }
             size = newSize;
+            unchangedBytes = Math.min(unchangedBytes, newSize);
         }
 
         void force() {
-            durable = Arrays.copyOf(current, size);
+            durable = ensure(durable, size);
+            System.arraycopy(current, unchangedBytes, durable, unchangedBytes, size - unchangedBytes);
             durableSize = size;
+            unchangedBytes = size;
             unforced.clear();
         }
 
         void revert() {
             current = Arrays.copyOf(durable, durableSize);
             size = durableSize;
+            unchangedBytes = size;
         }
 
         private static byte[] ensure(byte[] bytes, int length) {
@@ -246,7 +255,7 @@ public final class SimulatedDisk implements Disk {
 
     public synchronized void flipBit(String path, long position, int bit) throws IOException {
         Node node = file(path);
-        node.current[(int) position] ^= (byte) (1 << bit);
+        node.write(position, new byte[] {(byte) (node.current[(int) position] ^ (1 << bit))});
         node.force();
     }
 

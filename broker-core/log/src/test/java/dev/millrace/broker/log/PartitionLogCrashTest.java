@@ -1,5 +1,6 @@
 package dev.millrace.broker.log;
 
+import static net.jqwik.api.Combinators.combine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.log.batch.AppendOrigin;
@@ -20,6 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.Tuple;
 
 /**
  * Compares a log with a list during random operations on a disk that loses and tears writes and runs full. Appended
@@ -159,43 +161,31 @@ class PartitionLogCrashTest {
                         new Step.CrashDuring(3, true, new Step.Append(4, 199))));
     }
 
+    /** Without flatMap: jqwik would keep a generator for each drawn value, and search them all. */
     @Provide
     Arbitrary<List<Step>> steps() {
         Arbitrary<Step> plain = Arbitraries.frequencyOf(
-                net.jqwik.api.Tuple.of(8, Arbitraries.integers().between(1, 5).flatMap(records -> Arbitraries.integers()
-                        .between(0, 200)
-                        .map(bytes -> (Step) new Step.Append(records, bytes)))),
-                net.jqwik.api.Tuple.of(
-                        4, Arbitraries.integers().between(0, 2).flatMap(producer -> Arbitraries.integers()
-                                .between(1, 4)
-                                .map(records -> (Step) new Step.AppendIdempotent(producer, records)))),
-                net.jqwik.api.Tuple.of(
-                        3, Arbitraries.integers().between(0, 1000).flatMap(permille -> Arbitraries.integers()
-                                .between(1, 3000)
-                                .map(bytes -> (Step) new Step.Read(permille, bytes)))),
-                net.jqwik.api.Tuple.of(
-                        2, Arbitraries.integers().between(0, 1000).map(permille -> (Step) new Step.Truncate(permille))),
-                net.jqwik.api.Tuple.of(
-                        1, Arbitraries.integers().between(0, 1000).map(permille ->
-                                (Step) new Step.AdvanceStart(permille))),
-                net.jqwik.api.Tuple.of(
-                        1, Arbitraries.integers().between(1, 4).map(segments -> (Step) new Step.Retain(segments))),
-                net.jqwik.api.Tuple.of(2, Arbitraries.just((Step) new Step.Flush())),
-                net.jqwik.api.Tuple.of(1, Arbitraries.just((Step) new Step.CloseAndOpen())),
-                net.jqwik.api.Tuple.of(1, Arbitraries.just((Step) new Step.Kill())),
-                net.jqwik.api.Tuple.of(2, Arbitraries.just((Step) new Step.FailPower())));
-        Arbitrary<Step> crashing = plain.flatMap(
-                step -> Arbitraries.integers().between(0, 12).flatMap(operations -> Arbitraries.of(true, false)
-                        .map(power -> (Step) new Step.CrashDuring(operations, power, step))));
-        Arbitrary<Step> full = plain.flatMap(
-                step -> Arbitraries.integers().between(0, 300).map(bytes -> (Step) new Step.RunFull(bytes, step)));
-        return Arbitraries.frequencyOf(
-                        net.jqwik.api.Tuple.of(8, plain),
-                        net.jqwik.api.Tuple.of(2, crashing),
-                        net.jqwik.api.Tuple.of(1, full))
+                Tuple.of(8, combine(between(1, 5), between(0, 200)).<Step>as(Step.Append::new)),
+                Tuple.of(4, combine(between(0, 2), between(1, 4)).<Step>as(Step.AppendIdempotent::new)),
+                Tuple.of(3, combine(between(0, 1000), between(1, 3000)).<Step>as(Step.Read::new)),
+                Tuple.of(2, between(0, 1000).<Step>map(Step.Truncate::new)),
+                Tuple.of(1, between(0, 1000).<Step>map(Step.AdvanceStart::new)),
+                Tuple.of(1, between(1, 4).<Step>map(Step.Retain::new)),
+                Tuple.of(2, Arbitraries.<Step>just(new Step.Flush())),
+                Tuple.of(1, Arbitraries.<Step>just(new Step.CloseAndOpen())),
+                Tuple.of(1, Arbitraries.<Step>just(new Step.Kill())),
+                Tuple.of(2, Arbitraries.<Step>just(new Step.FailPower())));
+        Arbitrary<Step> crashing =
+                combine(between(0, 12), Arbitraries.of(true, false), plain).as(Step.CrashDuring::new);
+        Arbitrary<Step> full = combine(between(0, 300), plain).as(Step.RunFull::new);
+        return Arbitraries.frequencyOf(Tuple.of(8, plain), Tuple.of(2, crashing), Tuple.of(1, full))
                 .list()
                 .ofMinSize(1)
                 .ofMaxSize(40);
+    }
+
+    private static Arbitrary<Integer> between(int min, int max) {
+        return Arbitraries.integers().between(min, max);
     }
 
     private PartitionLog open() throws IOException {
