@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>build-compiler</module>
     <module>broker-core</module>
     <module>connect-runtime</module>
     <module>connectors</module>
@@ -730,10 +731,10 @@
                 <includes>
                   <include>src/*/java/**/*.java</include>
                 </includes>
+                <!-- Also removes unused imports. -->
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>
@@ -769,6 +770,48 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <!-- Loads Error Prone once for all modules but the one that provides this compiler: see its README. -->
+    <profile>
+      <id>shared-checks</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <missing>${basedir}/src/main/java/dev/millrace/build</missing>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerId>javac-with-shared-plugins</compilerId>
+              </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>dev.millrace</groupId>
+                  <artifactId>millrace-build-compiler</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
   </profiles>

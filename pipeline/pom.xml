@@ -13,6 +13,11 @@
   <artifactId>millrace-pipeline</artifactId>
   <name>Millrace :: pipeline</name>
 
+  <properties>
+    <!-- The build ends with this module and those that wait for it, so the second core is free. -->
+    <forkCount>${test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>

@@ -18,6 +18,8 @@
     <commonmark.version>0.27.0</commonmark.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- The build ends with this module, so the second core is free. -->
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -16,6 +16,8 @@
   <properties>
     <!-- The jars of the whole program. -->
     <lib.directory>${project.basedir}/../target/lib</lib.directory>
+    <!-- The build ends with this module and those that wait for it, so the second core is free. -->
+    <forkCount>${test.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -1,0 +1,11 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Maven 3.8 can't read annotations in the class files of Java 17. -->
+<component-set>
+  <components>
+    <component>
+      <role>org.codehaus.plexus.compiler.Compiler</role>
+      <role-hint>javac-with-shared-plugins</role-hint>
+      <implementation>dev.millrace.build.SharedPluginsCompiler</implementation>
+    </component>
+  </components>
+</component-set>
