@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.connect.task.PlainValues;
+import dev.millrace.server.TerminalText;
 import dev.millrace.streams.record.mapping.LogicalTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -130,8 +131,12 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         return schema.parameters() == null || !schema.parameters().containsKey("connect.decimal.precision");
     }
 
-    /** Returns the text form: a table of the columns, and one of the rows. */
-    public List<String> lines() {
+    /**
+     * Returns the text form: a table of the columns, and the rows.
+     *
+     * @param width the rows of further columns go to further tables beyond it; 0 for no limit
+     */
+    public List<String> lines(int width) {
         List<String> lines = new ArrayList<>();
         if (table != null) {
             lines.addAll(List.of("Table " + table, ""));
@@ -141,16 +146,35 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         } else {
             var types = new TextTable(List.of("COLUMN", "TYPE"));
             columns.forEach(column -> types.add(List.of(column.name(), column.type())));
-            var cells = new TextTable(columns.stream().map(Column::name).toList());
-            rows.forEach(row -> cells.add(columns.stream()
-                    .map(column -> text(row.path(column.name())))
-                    .toList()));
-            (types.render() + "\n" + cells.render()).lines().forEach(lines::add);
+            types.render().lines().forEach(lines::add);
+            int from = 0;
+            while (from < columns.size()) {
+                int to = width > 0 ? from + 1 : columns.size();
+                while (to < columns.size() && fits(cells(from, to + 1), width)) {
+                    to++;
+                }
+                lines.add("");
+                lines.addAll(cells(from, to));
+                from = to;
+            }
         }
         if (!otherTables.isEmpty()) {
             lines.addAll(List.of("", "Choose another table with --tables: " + String.join(", ", otherTables)));
         }
         return lines;
+    }
+
+    private List<String> cells(int from, int to) {
+        List<String> names =
+                columns.subList(from, to).stream().map(Column::name).toList();
+        var cells = new TextTable(names);
+        rows.forEach(row ->
+                cells.add(names.stream().map(name -> text(row.path(name))).toList()));
+        return cells.render().lines().toList();
+    }
+
+    private static boolean fits(List<String> lines, int width) {
+        return lines.stream().allMatch(line -> TerminalText.columns(line) <= width);
     }
 
     private static String text(JsonNode cell) {

@@ -44,7 +44,7 @@ class DataSampleTest {
         DataSample sample = DataSample.of(
                 List.of(row("source.orders", null), row("source.orders", "a\nb"), row("source.items", "")),
                 List.of("source.orders", "source.items"));
-        assertThat(String.join("\n", sample.lines())).isEqualTo("""
+        assertThat(String.join("\n", sample.lines(0))).isEqualTo("""
                 Table orders
 
                   COLUMN   TYPE
@@ -78,7 +78,14 @@ class DataSampleTest {
     }
 
     @Test
+    void continues_with_another_table_where_a_terminal_ends() {
+        DataSample sample = DataSample.of(List.of(row("source", "x")), List.of());
+
+        assertThat(sample.lines(40)).endsWith("    1.20   1970-01-01T00:00:00.000001", "", "  note", "  ----", "  x");
+    }
+
+    @Test
     void says_that_there_are_no_rows() {
-        assertThat(DataSample.of(List.of(), List.of()).lines()).containsExactly("No rows");
+        assertThat(DataSample.of(List.of(), List.of()).lines(0)).containsExactly("No rows");
     }
 }

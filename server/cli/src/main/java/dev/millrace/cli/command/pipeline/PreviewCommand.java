@@ -75,7 +75,7 @@ public final class PreviewCommand extends ResultCommand {
         if (isData(path, invocation)) {
             Sample sample = DataOptions.sample(DataOptions.input(path, invocation), "PATH", invocation, count, timeout);
             DataSample shown = DataSample.of(sample.records(), sample.topics());
-            return new Result(shown, shown.lines());
+            return new Result(shown, shown.lines(Integer.getInteger("millrace.columns", 0)));
         }
         if (invocation.has("tables")) {
             throw new UsageException("--tables needs a database or a URL as PATH");
