@@ -167,7 +167,7 @@ public final class FileQueue {
         if (position == null
                 || config.follow()
                 || position.rowsHash() == FilePosition.UNKNOWN
-                || file.modifiedMs() == look.modified().toMillis()
+                || !file.wasModified(look)
                 || contents.repeats(look, file)) {
             return position;
         }

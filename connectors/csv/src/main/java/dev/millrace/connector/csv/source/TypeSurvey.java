@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ final class TypeSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(TypeSurvey.class);
 
     /** The first record waits for the survey, and so does a task's stop. So much takes a few seconds. */
-    private static final long BYTES_MAX = 100_000_000;
+    private static final long BYTES_MAX = 50_000_000;
 
     /** Text after fewer values of a type is no surprise. */
     private static final int VALUES_BEFORE_WARNING = 10;
@@ -57,7 +57,7 @@ final class TypeSurvey {
                 if (header != null) {
                     read(file, bytes, header);
                 }
-            } catch (IOException | ConnectException e) {
+            } catch (IOException | KafkaException e) {
                 // The task reports it when it reaches the file.
                 LOG.debug("can't look for types: file={} error={}", file, e.toString());
             }

@@ -87,6 +87,11 @@ public record KnownFile(
         return position == null ? Map.of() : position.table().types();
     }
 
+    /** Returns whether the file is known to have changed since it was read. */
+    public boolean wasModified(FileLook found) {
+        return modifiedMs != UNKNOWN && modifiedMs != found.modified().toMillis();
+    }
+
     /** Returns whether the file was read to its end. */
     public boolean isFinished() {
         return position != null && position.atEnd();
@@ -98,7 +103,6 @@ public record KnownFile(
         if (hasId && found.id().isBornKnown()) {
             return true;
         }
-        return (hasId || found.path().equals(path))
-                && (modifiedMs == UNKNOWN || modifiedMs == found.modified().toMillis());
+        return (hasId || found.path().equals(path)) && !wasModified(found);
     }
 }
