@@ -2,8 +2,8 @@ package dev.millrace.cli.progress;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Formats the progress of work whose size is estimated: its share, its rate and its remaining time. Not thread-safe. */
 public final class ProgressBar {
@@ -18,6 +18,9 @@ public final class ProgressBar {
 
     private final int columns;
     private final Deque<Reading> readings = new ArrayDeque<>();
+
+    /** The index of the longest form that has fitted each time. A line that changes between forms flickers. */
+    private int form;
 
     /** @param columns the width that a line may take; 0 for plain lines of any width, without a bar */
     public ProgressBar(int columns) {
@@ -38,10 +41,11 @@ public final class ProgressBar {
         int filled = barChars * percent / 100;
         String bar = "[" + "#".repeat(filled) + "-".repeat(barChars - filled) + "] ";
         String least = percent + "%" + pace;
-        return Stream.of(bar + full, bar + brief, bar + least)
-                .filter(line -> line.length() <= columns)
-                .findFirst()
-                .orElse(least);
+        List<String> forms = List.of(bar + full, bar + brief, bar + least);
+        while (form < forms.size() - 1 && forms.get(form).length() > columns) {
+            form++;
+        }
+        return forms.get(form).length() <= columns ? forms.get(form) : least;
     }
 
     private String pace(long done, long total, long nowMs) {

@@ -28,7 +28,7 @@ public record Location(
             Pattern.compile("(?s)(jdbc:sqlite:file:|jdbc:h2:(?:(?:file|nio|async|retry):)++)([^/:~].*)");
 
     private static final Pattern DATA_FILE =
-            Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet)(\\.gz)?|.*\\.txt\\.gz");
+            Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet|xlsx?|ods)(\\.gz)?|.*\\.txt\\.gz");
     private static final String H2_SUFFIX = ".mv.db";
     private static final int NAME_CHARS_MAX = 60;
 

@@ -33,6 +33,14 @@ class ProgressBarTest {
     }
 
     @Test
+    void a_line_that_was_shortened_stays_short() {
+        var bar = new ProgressBar(79);
+        bar.line(0, 2_000_000, 0);
+        bar.line(500_000, 2_000_000, 5_000);
+        assertThat(bar.line(500_000, 2_000_000, 20_000)).endsWith("] 25% · 500,000 records");
+    }
+
+    @Test
     void a_narrow_terminal_keeps_the_remaining_time() {
         for (int columns = 39; columns < 130; columns++) {
             var bar = new ProgressBar(columns);

@@ -46,6 +46,16 @@ public final class Logs {
         }
     }
 
+    /** Prints only warnings and errors, without time and logger, until the next change of the destination. */
+    public static void showWarningsAsMessages() {
+        hideInformation();
+        if (!isConfiguredElsewhere()) {
+            var handler = new ConsoleHandler();
+            handler.setFormatter(new MessageFormatter());
+            replaceHandlers(handler);
+        }
+    }
+
     /** Logs to standard error. */
     public static void toStandardError() {
         hideSecretsElsewhere();

@@ -25,6 +25,7 @@ public final class Types {
             "parquet", "parquet");
     private static final Set<String> UNSUPPORTED = Set.of("jsonl", "parquet");
     private static final Set<String> DATABASE_EXTENSIONS = Set.of("db", "sqlite", "sqlite3");
+    private static final Set<String> SPREADSHEET_EXTENSIONS = Set.of("xlsx", "xls", "ods");
 
     /** A full name, or a short one such as FileStreamSource. */
     private static final Pattern CLASS_NAME = Pattern.compile("([\\w$]+\\.)+[\\w$]+|[A-Z]\\w*[a-z]\\w*");
@@ -146,6 +147,9 @@ public final class Types {
         String extension = FilePath.extension(path);
         if (DATABASE_EXTENSIONS.contains(extension)) {
             throw place.error("is a database: write url: \"jdbc:sqlite:" + path + "\" in place of path:");
+        }
+        if (SPREADSHEET_EXTENSIONS.contains(extension)) {
+            throw place.error("spreadsheets are not supported: use a CSV file, which their programs open and save");
         }
         String type = extension.isEmpty() ? "csv" : BY_EXTENSION.get(extension);
         if (type == null) {

@@ -5,6 +5,7 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.run.RunOptions;
+import dev.millrace.cli.starter.CopySummary;
 import dev.millrace.cli.starter.DataSample;
 import dev.millrace.cli.starter.GeneratedPipeline;
 import dev.millrace.cli.starter.GeneratedPipeline.Input;
@@ -95,7 +96,7 @@ public final class CopyCommand implements Command {
                 return 0;
             }
             try {
-                return RunCommand.run(runOptions(pipeline, file.file(), invocation), invocation);
+                return RunCommand.run(runOptions(pipeline, file.file(), invocation), CopySummary::lines, invocation);
             } catch (PipelineException e) {
                 throw file.byArguments(e);
             }

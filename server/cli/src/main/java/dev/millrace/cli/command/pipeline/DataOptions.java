@@ -66,7 +66,7 @@ final class DataOptions {
     static Sample sample(
             GeneratedPipeline.Input input, String argumentName, Invocation invocation, int count, Duration timeout)
             throws UsageException, IOException {
-        Logs.hideInformation();
+        Logs.showWarningsAsMessages();
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
                 DryRun run = DryRunOptions.open(invocation)) {
             return run.sample(pipeline.plan().connectors().get(0).config(), count, timeout);

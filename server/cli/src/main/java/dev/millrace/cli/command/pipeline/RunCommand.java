@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
@@ -91,11 +92,11 @@ public final class RunCommand implements Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
-        return run(options(invocation), invocation);
+        return run(options(invocation), RunReport::lines, invocation);
     }
 
     /** Runs a pipeline, prints its summary, and returns the exit status. */
-    static int run(RunOptions options, Invocation invocation)
+    static int run(RunOptions options, Function<RunReport, List<String>> summary, Invocation invocation)
             throws UsageException, InterruptedException, JsonProcessingException {
         boolean json = invocation.wantsJson();
         var printed = new CompletableFuture<Void>();
@@ -110,7 +111,7 @@ public final class RunCommand implements Command {
                         .join();
             });
             RunReport report = run.run();
-            print(report, json, invocation);
+            print(report.with(summary.apply(report), List.of()), json, invocation);
             return report.failed() ? 1 : 0;
         } finally {
             printed.complete(null);

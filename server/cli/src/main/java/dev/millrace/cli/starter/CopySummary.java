@@ -1,0 +1,41 @@
+package dev.millrace.cli.starter;
+
+import dev.millrace.pipeline.Plural;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.server.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Writes the summary of {@code copy}, whose user has named no pipeline and no parts. */
+public final class CopySummary {
+
+    private CopySummary() {}
+
+    public static List<String> lines(RunReport report) {
+        List<String> lines = new ArrayList<>();
+        lines.add(outcome(report));
+        report.parts().forEach(part -> part.warnings().forEach(warning -> lines.add("  warning: " + warning)));
+        lines.add("  data in " + report.data());
+        lines.replaceAll(TerminalText::line);
+        return lines;
+    }
+
+    private static String outcome(RunReport report) {
+        long written =
+                report.sinks().values().stream().mapToLong(Long::longValue).sum();
+        long filtered = report.parts().stream().mapToLong(Account::filtered).sum();
+        String rows = Plural.of(written, "row")
+                + String.format(Locale.ROOT, " in %.1f s", report.seconds())
+                + (filtered == 0 ? "" : ", " + Plural.of(filtered, "row") + " filtered");
+        if (report.stopped() && !report.through()) {
+            // The sink may write its last batch after the count.
+            return "Stopped after about " + rows + ": the same command continues";
+        }
+        if (report.failed() || !report.through()) {
+            return "Incomplete after " + rows;
+        }
+        return written + filtered == 0 ? "No new rows: --fresh reads all rows again" : "Copied " + rows;
+    }
+}

@@ -1,0 +1,31 @@
+package dev.millrace.cli.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.report.RunReport;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CopySummaryTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            true  ; false ; 1200 ; 1 ; Copied 1,200 rows in 2.5 s, 1 row filtered
+            true  ; false ; 0    ; 0 ; No new rows: --fresh reads all rows again
+            false ; true  ; 7    ; 0 ; Stopped after about 7 rows in 2.5 s: the same command continues
+            false ; false ; 7    ; 0 ; Incomplete after 7 rows in 2.5 s
+            """)
+    void has_the_outcome_the_warnings_and_the_data_folder(
+            boolean through, boolean stopped, long written, long filtered, String outcome) {
+        List<Account> parts = List.of(
+                new Account("a", Account.Kind.SOURCE, written + filtered, written, filtered, 0, List.of("late")),
+                new Account("b", Account.Kind.SINK, written, written, 0, 0, List.of()));
+        var report = new RunReport(
+                "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());
+
+        assertThat(CopySummary.lines(report)).containsExactly(outcome, "  warning: late", "  data in data/copy-1");
+    }
+}

@@ -1,0 +1,17 @@
+package dev.millrace.server.logging;
+
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.server.TerminalText;
+import java.util.logging.Formatter;
+import java.util.logging.LogRecord;
+
+/** Formats a log record as the warning of a command, without the secrets of connectors. */
+final class MessageFormatter extends Formatter {
+
+    @Override
+    public String format(LogRecord record) {
+        String cause = record.getThrown() == null ? "" : ": " + record.getThrown();
+        return TerminalText.line(KnownSecrets.OF_PROCESS.hide("warning: " + formatMessage(record) + cause))
+                + System.lineSeparator();
+    }
+}
