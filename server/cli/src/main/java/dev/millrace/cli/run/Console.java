@@ -62,9 +62,11 @@ final class Console {
         return clipped;
     }
 
-    private void clearProgress() {
+    /** Removes the line of progress, so that other output starts at its beginning. */
+    void clearProgress() {
         if (progressShown) {
             out.print("\r\033[2K");
+            out.flush();
             progressShown = false;
         }
     }

@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Assembles the server of a run on a thread of its own, while the pipeline is checked. Not thread-safe. */
+/** Assembles the server of a run on a thread of its own, while the pipeline is compiled, planned and checked. Not thread-safe. */
 final class PendingServer implements AutoCloseable {
 
     private final CompletableFuture<MillraceServer> assembled;
@@ -23,13 +23,14 @@ final class PendingServer implements AutoCloseable {
     /**
      * Starts the server, with its connectors held. The caller closes it.
      *
+     * @param complete the settings of the assembly, with those of the worker
      * @throws RuntimeException of the part that could not be created or started
      */
-    MillraceServer start(Plugins plugins) {
+    MillraceServer start(ServerConfig complete, Plugins plugins) {
         started = true;
         try {
             MillraceServer server = assembled.join();
-            server.holdConnectors();
+            server.holdConnectors(complete);
             server.startParts(plugins);
             return server;
         } catch (CompletionException e) {

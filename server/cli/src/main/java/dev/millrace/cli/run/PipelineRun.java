@@ -71,6 +71,7 @@ public final class PipelineRun implements AutoCloseable {
         try {
             return runHere();
         } finally {
+            console.clearProgress();
             stopped.countDown();
         }
     }
@@ -89,19 +90,20 @@ public final class PipelineRun implements AutoCloseable {
         Pipeline declared = file.resolve(
                 options.settings(),
                 Map.of("data.dir", data.toAbsolutePath().normalize().toString(), "pipeline.dir", directory.toString()));
-        PipelinePart planned = PipelinePart.of(declared, options.only());
-        boolean untilDone = options.untilDone() == null
-                ? planned.whole().finite() && planned.holdsAllSources()
-                : options.untilDone();
-        PipelinePart part = planned.forRun(untilDone);
-        ServerConfig config = RunServerConfig.of(options, part, data, untilDone);
-        MillraceServer.check(config);
-        try (var server = new PendingServer(config)) {
+        try (var server = new PendingServer(RunServerConfig.withoutWorker(options, data))) {
+            PipelinePart planned = PipelinePart.of(declared, options.only());
+            boolean untilDone = options.untilDone() == null
+                    ? planned.whole().finite() && planned.holdsAllSources()
+                    : options.untilDone();
+            PipelinePart part = planned.forRun(untilDone);
+            ServerConfig config = RunServerConfig.of(options, part, data, untilDone);
+            MillraceServer.check(config);
+
             WorkerConfig worker =
                     MillraceServer.workerConfig(config, cluster == null ? "127.0.0.1:0" : cluster.bootstrapServers());
             Plugins plugins = classes.plugins(worker);
             RunCheck.report(ConnectorCheck.beforeRun(worker, plugins, part.configs()), part.connectors(), console);
-            RunReport report = inFolder(data, part, () -> server.start(plugins), untilDone);
+            RunReport report = inFolder(data, part, () -> server.start(config, plugins), untilDone);
             // The sink has released an embedded database by now.
             return Summary.addTo(
                     report, part.whole(), view -> new QueryView(classes.drivers(view, part, worker)).render(view));

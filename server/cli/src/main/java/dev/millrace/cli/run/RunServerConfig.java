@@ -68,8 +68,12 @@ final class RunServerConfig {
         return cluster.with(security);
     }
 
-    /** @param untilDone whether the run ends by itself */
-    static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
+    /** Returns the settings that the server's assembly needs. They don't depend on the pipeline. */
+    static ServerConfig withoutWorker(RunOptions options, Path data) {
+        return ServerConfig.of(ofProcess(options, data), ServerConfig.parseOverrides(options.overrides()));
+    }
+
+    private static Map<String, String> ofProcess(RunOptions options, Path data) {
         Map<String, String> settings = new HashMap<>();
         BrokerAccess cluster = options.cluster();
         if (cluster == null) {
@@ -80,6 +84,19 @@ final class RunServerConfig {
             // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
+        } else {
+            settings.put(ServerConfig.PROCESS_ROLES, "connect");
+            settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
+            settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
+        }
+        return settings;
+    }
+
+    /** @param untilDone whether the run ends by itself */
+    static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
+        Map<String, String> settings = ofProcess(options, data);
+        BrokerAccess cluster = options.cluster();
+        if (cluster == null) {
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
             settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
@@ -95,10 +112,8 @@ final class RunServerConfig {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             }
         } else {
-            settings.put(ServerConfig.PROCESS_ROLES, "connect");
-            settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
+
             cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
-            settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
         }
         String providers = providersOf(part.configs().values());
         if (!providers.isEmpty()) {

@@ -38,7 +38,7 @@ class ConnectService {
 
     private static final long RETRY_MS = 5_000;
 
-    private final ServerConfig settings;
+    private ServerConfig settings;
     private final BrokerService broker;
     private @Nullable ConnectWorker worker;
     private @Nullable HttpListener listener;
@@ -65,8 +65,9 @@ class ConnectService {
         sharedPlugins = plugins;
     }
 
-    /** Has the worker start without its connectors. Called before the start. */
-    void hold() {
+    /** Has the worker start with these settings, and without its connectors. Called before the start. */
+    void hold(ServerConfig complete) {
+        settings = complete;
         held = true;
     }
 

@@ -64,9 +64,13 @@ public final class MillraceServer implements AutoCloseable {
         return new MillraceServer(settings, container);
     }
 
-    /** Keeps the stored connectors of an assembled server from starting until {@link ConnectWorker#release}. */
-    public void holdConnectors() {
-        container.select(ConnectService.class).get().hold();
+    /**
+     * Keeps the stored connectors of an assembled server from starting until {@link ConnectWorker#release}.
+     *
+     * @param complete the settings of the assembly, with further ones for the worker
+     */
+    public void holdConnectors(ServerConfig complete) {
+        container.select(ConnectService.class).get().hold(complete);
     }
 
     /**
