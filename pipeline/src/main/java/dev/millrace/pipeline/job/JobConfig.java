@@ -190,6 +190,13 @@ public record JobConfig(
         return config.getOrDefault(StreamsConfig.APPLICATION_ID_CONFIG, connector);
     }
 
+    /** Returns this config with further settings of the streams library, where it has none of its own. */
+    public JobConfig withDefaults(Map<String, String> defaults) {
+        Map<String, String> complete = new LinkedHashMap<>(config);
+        defaults.forEach(complete::putIfAbsent);
+        return new JobConfig(connector, name, className, code, instances, settings, complete, threadReplacementsMax);
+    }
+
     /**
      * Returns this config for a run, whose worker restarts no task.
      *

@@ -71,7 +71,8 @@ final class JobMeter {
     private static List<String> warnings(StreamsMetrics metrics) {
         List<String> lines = new ArrayList<>();
         if (metrics.droppedLate() > 0) {
-            lines.add("Late records were dropped: raise the grace period of the windows, or read them with onLate()");
+            lines.add(
+                    "Late records were dropped: raise the grace period of the windows, to TimeWindows.UNLIMITED_GRACE for unsorted files, or read them with onLate()");
         }
         if (metrics.droppedUnmatched() > 0) {
             lines.add(

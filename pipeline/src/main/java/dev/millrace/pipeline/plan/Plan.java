@@ -26,11 +26,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declaration without the short form
  * @param jobs the planned jobs, by their names in the file
+ * @param connectors the connectors and jobs, with the settings of their {@link Order}
  */
-public record Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
+public record Plan(
+        Declaration declaration, Map<String, PlannedJob> jobs, Input input, List<DeclaredConnector> connectors) {
 
-    /** Returns the connectors and jobs, with the settings of their {@link Order}. */
-    public List<DeclaredConnector> connectors() {
+    Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
+        this(declaration, jobs, input, ordered(declaration, jobs, input));
+    }
+
+    private static List<DeclaredConnector> ordered(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
         Pipeline pipeline = declaration.pipeline();
         if (pipeline == null || jobs.isEmpty()) {
             return declaration.connectors();
@@ -40,7 +45,8 @@ public record Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input 
                         job.inspection().holdsResults() || job.inspection().hasBackfills())
                 .map(job -> job.config().connector())
                 .collect(Collectors.toSet());
-        Map<String, Map<String, String>> order = Order.of(graph().parts(), delaying, input);
+        Map<String, Map<String, String>> order =
+                Order.of(graph(declaration, jobs).parts(), delaying, input);
         return Stream.concat(
                         declaration.connectors().stream(),
                         jobs.values().stream().map(job -> job.connector(pipeline.places())))
@@ -66,6 +72,10 @@ public record Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input 
 
     /** Returns all parts of a pipeline, also the jobs that are not planned. */
     public Graph graph() {
+        return graph(declaration, jobs);
+    }
+
+    private static Graph graph(Declaration declaration, Map<String, PlannedJob> jobs) {
         Pipeline pipeline = requireNonNull(declaration.pipeline(), "connector files have no graph");
         List<Part> parts =
                 new ArrayList<>(declaration.connectors().stream().map(Part::of).toList());

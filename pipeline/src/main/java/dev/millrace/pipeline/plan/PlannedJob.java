@@ -11,6 +11,7 @@ import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobInspection;
 import dev.millrace.pipeline.job.StateSetting;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
@@ -27,7 +28,21 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
      * @throws PipelineException with the job's line
      */
     static PlannedJob of(Pipeline pipeline, String name, JobCode code) {
-        JobConfig config = JobConfig.of(pipeline, name, code.className(), code.digests());
+        return of(
+                pipeline,
+                JobConfig.of(pipeline, name, code.className(), code.digests())
+                        .withDefaults(ShortForm.defaultsOfJobs(pipeline)),
+                code);
+    }
+
+    /** Returns this job in the expanded pipeline. Its topology is built again only if a connector has decided its format. */
+    PlannedJob in(Pipeline expanded) {
+        JobConfig complete = JobConfig.of(expanded, config.name(), code.className(), code.digests());
+        return complete.equals(config) ? this : of(expanded, complete, code);
+    }
+
+    private static PlannedJob of(Pipeline pipeline, JobConfig config, JobCode code) {
+        String name = config.name();
         try (URLClassLoader classes = code.loader()) {
             return new PlannedJob(config, code, JobInspection.of(config, classes));
         } catch (PipelineException e) {

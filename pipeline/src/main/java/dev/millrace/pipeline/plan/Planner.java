@@ -47,10 +47,7 @@ public final class Planner {
         }
         Pipeline pipeline = ShortForm.expand(typed, topics);
         jobs.keySet().removeIf(wanted.negate());
-        if (!typed.shortForm().isEmpty()) {
-            // The short form adds to their configs.
-            jobs.replaceAll((name, job) -> PlannedJob.of(pipeline, name, job.code()));
-        }
+        jobs.replaceAll((name, job) -> job.in(pipeline));
         var plan = new Plan(Declaration.of(pipeline), jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);
         StartAfterCheck.require(plan.graph(), plan.declaration().connectors());
         return plan;

@@ -87,7 +87,8 @@ final class Converters {
         return settings;
     }
 
-    private Format format() {
+    /** Returns the format of the parts that share no topic with a connector. */
+    Format format() {
         return pipeline.format() == Format.UNSET ? Format.AVRO : pipeline.format();
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** Expands the sources and sinks of one pipeline into its other keys. */
 public final class ShortForm {
@@ -33,6 +34,7 @@ public final class ShortForm {
     private final Map<String, JobTopics> jobTopics;
     private final BadRecords badRecords;
     private final Converters converters;
+    private final JobOutputs jobOutputs;
     private final Map<String, Pipeline.Topic> topics;
     private final List<SourcePart> sources = new ArrayList<>();
     private final List<Draft> drafts = new ArrayList<>();
@@ -41,6 +43,7 @@ public final class ShortForm {
         this.pipeline = pipeline;
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
+        this.jobOutputs = new JobOutputs(jobTopics.values());
         this.converters = new Converters(pipeline);
         this.topics = new LinkedHashMap<>(pipeline.topics());
     }
@@ -55,6 +58,17 @@ public final class ShortForm {
         return pipeline.shortForm().isEmpty() ? pipeline : new ShortForm(pipeline, jobTopics).expand();
     }
 
+    /** Returns the settings that the expansion adds to jobs, as far as they are known before their topics are. */
+    public static Map<String, String> defaultsOfJobs(Pipeline pipeline) {
+        Map<String, String> config = new LinkedHashMap<>();
+        if (!pipeline.shortForm().isEmpty()) {
+            var form = new ShortForm(pipeline, Map.of());
+            form.addJobDefaults(config);
+            config.put("format", form.converters.format().text());
+        }
+        return config;
+    }
+
     /** Returns the topics of a source with this config; none if they are not known before it runs. */
     public static List<Topics> topicsOf(Map<String, String> source) {
         return Writer.topicsOf(Types.ofSource(source), source);
@@ -66,7 +80,7 @@ public final class ShortForm {
         boolean finite = isFinite();
         Set<String> declared = new LinkedHashSet<>(topics.keySet());
         declared.addAll(badRecords.errors().deadLetterTopics());
-        var wiring = new Wiring(pipeline, writers(), jobTopics, declared);
+        var wiring = new Wiring(pipeline, writers(finite), jobTopics, declared);
         wiring.requireInputsOfJobs();
 
         List<Subscription> readers = new ArrayList<>();
@@ -122,6 +136,7 @@ public final class ShortForm {
         }
         type.translate(sink, input, draft);
         Expressions.addTo(draft);
+        jobOutputs.addTo(draft, type, subscription).forEach(this::compact);
         if (type.namesTargetsByTopic(sink)) {
             Targets.addTo(draft, input.topics());
         }
@@ -184,7 +199,7 @@ public final class ShortForm {
     }
 
     /** Returns all writers, and declares the known topics of sources and jobs, so that an empty input has its topic. */
-    private List<Writer> writers() {
+    private List<Writer> writers(boolean finite) {
         List<Writer> writers = new ArrayList<>();
         for (SourcePart source : sources) {
             writers.add(source.writer());
@@ -193,7 +208,8 @@ public final class ShortForm {
         for (String job : pipeline.jobs().keySet()) {
             Writer writer = Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job));
             writers.add(writer);
-            declare(writer, Map.of());
+            // Results have the event time of their input, which may be beyond any retention before they are read.
+            declare(writer, finite ? Map.of(TopicConfig.RETENTION_MS_CONFIG, "-1") : Map.of());
         }
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
@@ -211,6 +227,14 @@ public final class ShortForm {
                 .forEach(topic -> topics.putIfAbsent(topic.start(), new Pipeline.Topic(null, null, config)));
     }
 
+    private void compact(String name) {
+        topics.computeIfPresent(name, (same, topic) -> {
+            Map<String, String> config = new LinkedHashMap<>(topic.config());
+            config.putIfAbsent(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
+            return new Pipeline.Topic(topic.partitions(), topic.replicationFactor(), config);
+        });
+    }
+
     private boolean isFinite() {
         if (pipeline.places().has("finite") || sources.isEmpty()) {
             return pipeline.finite();
@@ -226,18 +250,22 @@ public final class ShortForm {
         Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
         pipeline.jobs().forEach((name, job) -> {
             Map<String, String> config = new HashMap<>(job.config());
-            config.putIfAbsent("processing.guarantee", "exactly_once_v2");
+            addJobDefaults(config);
             Format format = converters.ofJob(pipeline.places().place("jobs", name));
             if (format != converters.ofPipeline()) {
                 config.putIfAbsent("format", format.text());
             }
-            badRecords.addTo(config);
             jobs.put(
                     name,
                     new Pipeline.Job(
                             job.className(), job.source(), job.instances(), Map.copyOf(config), job.settings()));
         });
         return jobs;
+    }
+
+    private void addJobDefaults(Map<String, String> config) {
+        config.putIfAbsent("processing.guarantee", "exactly_once_v2");
+        badRecords.addTo(config);
     }
 
     private Pipeline assemble(boolean finite, Map<String, Pipeline.Job> jobs) {

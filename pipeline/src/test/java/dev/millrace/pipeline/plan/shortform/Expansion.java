@@ -3,6 +3,7 @@ package dev.millrace.pipeline.plan.shortform;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.streams.plan.OutputKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Expands the text of a pipeline in the folder /p, with the jobs {@code sum} and {@code join}. */
+/** Expands the text of a pipeline in the folder /p, with the jobs {@code sum}, {@code join} and {@code enrich}. */
 final class Expansion {
 
     private static final JobTopics SUM =
@@ -19,13 +20,22 @@ final class Expansion {
     private static final JobTopics JOIN =
             new JobTopics(Set.of("shop.lines"), List.of(), Set.of("joined"), Set.of(), Set.of(), false);
 
+    private static final JobTopics ENRICH = new JobTopics(
+            Set.of("orders"),
+            List.of(),
+            Set.of("rich-orders", "totals"),
+            Set.of(),
+            Set.of(),
+            false,
+            Map.of("rich-orders", OutputKeys.PARTITIONING, "totals", OutputKeys.TABLE));
+
     private Expansion() {}
 
     static Pipeline of(Path folder, String yaml) throws IOException {
         Path file =
                 Files.writeString(Files.createDirectories(folder.resolve("job")).resolve(PipelineFile.NAME), yaml);
         Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
-        Map<String, JobTopics> jobs = new HashMap<>(Map.of("sum", SUM, "join", JOIN));
+        Map<String, JobTopics> jobs = new HashMap<>(Map.of("sum", SUM, "join", JOIN, "enrich", ENRICH));
         jobs.keySet().retainAll(typed.jobs().keySet());
         return ShortForm.expand(typed, jobs);
     }

@@ -15,6 +15,7 @@ final class CsvSink implements SinkType {
 
     private static final String FOLDER = "output.path";
     private static final String TEMPLATE = "file.name.template";
+    private static final String TABLES = "table.topics";
     private static final String TOPIC = "{{topic}}";
     private static final String SUFFIX = "{{suffix}}";
     private static final Set<String> EXTENSIONS = Set.of("csv", "tsv", "tab", "psv", "txt");
@@ -86,6 +87,15 @@ final class CsvSink implements SinkType {
     @Override
     public boolean isOneFile(Sink sink) {
         return sink.endpoint().paths().stream().anyMatch(path -> EXTENSIONS.contains(FilePath.extension(path)));
+    }
+
+    @Override
+    public boolean keepLastRows(List<String> topics, Draft draft) {
+        if (draft.isGiven(TABLES) || draft.isGiven(TEMPLATE)) {
+            return false;
+        }
+        draft.set(TABLES, String.join(",", topics));
+        return true;
     }
 
     @Override

@@ -39,6 +39,11 @@ final class ElasticsearchSink implements SinkType {
     }
 
     @Override
+    public boolean replacesByKey(Draft draft) {
+        return !draft.isGiven("key.ignore");
+    }
+
+    @Override
     public Optional<String> conflict(
             Map<String, String> sink, Input input, Map<String, String> source, List<Topics> own) {
         boolean isRead = Types.ofSource(source) instanceof ElasticsearchSource

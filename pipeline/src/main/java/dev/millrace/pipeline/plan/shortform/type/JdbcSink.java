@@ -63,6 +63,11 @@ final class JdbcSink implements SinkType {
     }
 
     @Override
+    public boolean replacesByKey(Draft draft) {
+        return !draft.isGiven("pk.mode") && !draft.isGiven("pk.fields");
+    }
+
+    @Override
     public void hideTargets(Map<String, String> sink, Input input, Draft source) {
         if (!(Types.ofSource(source.config()) instanceof JdbcSource)
                 || !DatabaseUrl.isSameDatabase(sink, source.config())

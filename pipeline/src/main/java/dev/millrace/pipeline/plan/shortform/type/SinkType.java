@@ -46,6 +46,16 @@ public interface SinkType {
         return false;
     }
 
+    /** Returns whether a record replaces the one before it with the same key, and the sink's config leaves the keys to the short form. */
+    default boolean replacesByKey(Draft draft) {
+        return false;
+    }
+
+    /** Makes a sink that appends records keep only the last one of each key in these topics. Returns whether it does. */
+    default boolean keepLastRows(List<String> topics, Draft draft) {
+        return false;
+    }
+
     /** Keeps a source from finding the targets of a sink with this config among its input, where the type can. */
     default void hideTargets(Map<String, String> sink, Input input, Draft source) {}
 
