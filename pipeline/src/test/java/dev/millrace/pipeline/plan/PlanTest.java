@@ -35,33 +35,33 @@ class PlanTest {
     }
 
     /** Counts its topologies. */
-public static final class Counted implements Job {
-static final AtomicInteger BUILDS = new AtomicInteger();
+    public static final class Counted implements Job {
+        static final AtomicInteger BUILDS = new AtomicInteger();
 
-@Override
-public Topology build(JobContext context) {
-BUILDS.incrementAndGet();
-return new Copy().build(context);
-}
-}
+        @Override
+        public Topology build(JobContext context) {
+            BUILDS.incrementAndGet();
+            return new Copy().build(context);
+        }
+    }
 
-@Test
-void builds_the_topology_of_a_job_once(@TempDir Path folder) throws IOException {
-Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
+    @Test
+    void builds_the_topology_of_a_job_once(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("pipeline.yaml"), """
         name: shop
         sources: {orders: {path: orders.csv}}
         jobs: {copy: {class: %s}}
         errors: {tolerance: all}
         """.formatted(Counted.class.getName()));
 
-Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
+        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
 
-assertThat(Counted.BUILDS).hasValue(1);
-assertThat(plan.configs().get("shop-copy")).containsEntry("job.config.processing.guarantee", "exactly_once_v2");
-}
+        assertThat(Counted.BUILDS).hasValue(1);
+        assertThat(plan.configs().get("shop-copy")).containsEntry("job.config.processing.guarantee", "exactly_once_v2");
+    }
 
-@Test
-void the_short_form_without_a_name_is_deployed_under_that_of_its_folder(@TempDir Path parent) throws IOException {
+    @Test
+    void the_short_form_without_a_name_is_deployed_under_that_of_its_folder(@TempDir Path parent) throws IOException {
         Path folder = Files.createDirectory(parent.resolve("shop"));
         Files.writeString(folder.resolve("pipeline.yaml"), "sources: {orders: {path: orders.csv}}");
 

@@ -141,7 +141,10 @@ class StagedRunTest {
     @Test
     void a_job_whose_threads_keep_failing_ends_the_run() throws IOException {
         assertThat(run(paying("lacking"))).as("%s", out).isOne();
-        assertThat(out.toString()).contains("job lacking failed: java.lang.NoClassDefFoundError: com/acme/Missing");
+        assertThat(out.toString())
+                .contains(
+                        "job lacking failed: StagedRunTest.java:",
+                        ": java.lang.NoClassDefFoundError: com/acme/Missing");
     }
 
     private static String paying(String job) {
