@@ -342,7 +342,8 @@ class MillraceTest {
         @Test
         void names_the_fault_in_a_job_of_Kafka_Streams() throws IOException {
             String job = "jobs: {j: {class: " + CopyingJob.class.getName();
-            assertThat(errorOf(job + ", settings: {parent: absent}}}")).contains("job j: Invalid topology", "absent");
+            assertThat(errorOf(job + ", settings: {parent: absent}}}"))
+                    .contains("job j: MillraceTest.java:", ": Invalid topology", "absent");
             assertThat(errorOf(job + ", config: {processing.guarantee: twice}}}"))
                     .contains("job j: ", "processing.guarantee");
         }
@@ -356,7 +357,7 @@ class MillraceTest {
         @Test
         void names_the_line_at_which_a_job_fails_to_build() throws IOException {
             assertThat(errorOf("jobs: {j: {class: " + ThrowingJob.class.getName() + "}}"))
-                    .contains("job j failed at ", ".build(MillraceTest.java:", "DateTimeException: Unknown zone");
+                    .contains("job j failed at MillraceTest.java:", "DateTimeException: Unknown zone");
         }
 
         @Test
