@@ -69,7 +69,12 @@ final class Comparison {
         var topology = new RandomTopology(Sources.of(ours), root, depth, mode, seed);
         var twin = new RandomTopology(Sources.of(theirs), root, depth, mode, seed);
         List<Item> input = input(twin.topics, twin.random);
-        List<Item> expected = runKafka(theirs.build(), settings, input, twin.outputs);
+        List<Item> expected;
+        try (var stores = new RocksDbInMemory()) {
+            var theirSettings = new HashMap<>(settings);
+            theirSettings.putAll(stores.settings());
+            expected = runKafka(theirs.build(), theirSettings, input, twin.outputs);
+        }
         for (boolean crashes : List.of(false, true)) {
             check.verify(
                     runOurs(ours.build(), settings, mode, input, crashes, topology),

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Objects;
 import java.util.Random;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +22,19 @@ class RandomTopologiesTest {
 
     private static final int FACTOR = Integer.getInteger("seeds", 1);
     private static final long FIRST_SEED = Long.getLong("seed", 1);
+
+    /** Kafka Streams logs each record that it skips. */
+    private static final Logger KAFKA_LOG = Logger.getLogger("org.apache.kafka.streams");
+
+    @BeforeAll
+    static void logOnlyKafkasErrors() {
+        KAFKA_LOG.setLevel(Level.SEVERE);
+    }
+
+    @AfterAll
+    static void restoreKafkasLog() {
+        KAFKA_LOG.setLevel(null);
+    }
 
     static Stream<Operation> operations() {
         return Operation.ALL.stream().filter(each -> each.name().contains(System.getProperty("operation", "")));
