@@ -1,11 +1,11 @@
 package dev.millrace.cli.starter;
 
+import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
 import dev.millrace.server.UserError;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,51 +20,33 @@ public record Location(
 
     private static final Pattern URL = Pattern.compile("(?is)jdbc:.*|[a-z][a-z0-9]+://.*");
     private static final Pattern DATABASE_FILE = Pattern.compile("(?is).*\\.(db|sqlite|sqlite3)");
-    private static final Pattern SQLITE = Pattern.compile("(?s)jdbc:sqlite:(?!file:|:)([^?]+)(.*)");
-    private static final Pattern H2 = Pattern.compile("(?s)jdbc:h2:(?:file:)?+(?!\\w+:|~)([^;]+)(.*)");
-
-    /** A relative path in a URI of SQLite, or on another file system of H2. */
-    private static final Pattern OTHER_RELATIVE =
-            Pattern.compile("(?s)(jdbc:sqlite:file:|jdbc:h2:(?:(?:file|nio|async|retry):)++)([^/:~].*)");
-
     private static final Pattern DATA_FILE =
             Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet|xlsx?|ods)(\\.gz)?|.*\\.txt\\.gz");
-    private static final String H2_SUFFIX = ".mv.db";
+
     private static final int NAME_CHARS_MAX = 60;
 
     /** Reads an argument. Relative paths begin in a folder. */
     public static Location of(String argument, Path folder) {
-        Matcher sqlite = SQLITE.matcher(argument);
-        if (sqlite.matches()) {
-            return embedded(folder.resolve(sqlite.group(1)).normalize(), false, sqlite.group(2));
-        }
-        Matcher h2 = H2.matcher(argument);
-        if (h2.matches()) {
-            return embedded(folder.resolve(h2.group(1) + H2_SUFFIX).normalize(), true, h2.group(2));
-        }
-        Matcher other = OTHER_RELATIVE.matcher(argument);
-        if (other.matches()) {
-            return new Location(other.group(1) + folder + "/" + other.group(2), true, null);
+        EmbeddedUrl database = EmbeddedUrl.of(argument);
+        if (database != null) {
+            return embedded(database, folder);
         }
         if (URL.matcher(argument).matches()) {
             return new Location(argument, true, null);
         }
-        Path path = folder.resolve(argument).normalize();
         return DATABASE_FILE.matcher(argument).matches()
-                ? embedded(path, argument.endsWith(H2_SUFFIX), "")
-                : new Location(path.toString(), false, null);
+                ? embedded(EmbeddedUrl.ofFile(argument), folder)
+                : new Location(folder.resolve(argument).normalize().toString(), false, null);
     }
 
-    private static Location embedded(Path file, boolean h2, String parameters) {
-        String name = file.toString();
-        char separator = h2 ? ';' : '?';
-        if (name.indexOf(separator) >= 0) {
-            throw new UserError(
-                    file + ": a database's path can't have a '" + separator + "': rename the file or folder");
+    private static Location embedded(EmbeddedUrl typed, Path folder) {
+        EmbeddedUrl url = typed.withFile(
+                typed.spelling(folder).resolve(typed.file()).normalize().toString());
+        if (url.file().indexOf(url.separator()) >= 0) {
+            throw new UserError(url.file() + ": a database's path can't have a '" + url.separator()
+                    + "': rename the file or folder");
         }
-        String url =
-                h2 ? "jdbc:h2:file:" + name.substring(0, name.length() - H2_SUFFIX.length()) : "jdbc:sqlite:" + name;
-        return new Location(url + parameters, true, file);
+        return new Location(url.text(), true, url.path());
     }
 
     /** Returns whether an argument can only mean data, and no file of settings. */

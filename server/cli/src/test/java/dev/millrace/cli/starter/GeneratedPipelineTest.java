@@ -111,7 +111,7 @@ class GeneratedPipelineTest {
     @ParameterizedTest
     @CsvSource({
         "a.mv.db, jdbc:h2:file:HERE/a",
-        "jdbc:h2:./a;MODE=MySQL, jdbc:h2:file:HERE/a;MODE=MySQL",
+        "jdbc:h2:./a;MODE=MySQL, jdbc:h2:HERE/a;MODE=MySQL",
         "jdbc:h2:nio:a, jdbc:h2:nio:HERE/a",
         "jdbc:h2:file:~/a, jdbc:h2:file:~/a",
         "jdbc:h2:mem:a, jdbc:h2:mem:a",

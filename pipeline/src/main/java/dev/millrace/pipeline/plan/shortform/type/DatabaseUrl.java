@@ -11,13 +11,6 @@ final class DatabaseUrl {
 
     static final String SETTING = "connection.url";
 
-    private static final Pattern SQLITE =
-            Pattern.compile("(?is)(?<start>jdbc:sqlite:(?<uri>file:)?)(?<file>[^?:/$][^?]*)(?<rest>.*)");
-
-    /** H2 has prefixes for its file systems. Others, such as mem: and tcp:, name no file. */
-    private static final Pattern H2 = Pattern.compile(
-            "(?is)(?<start>jdbc:h2:(?:(?:file|nio|async|retry):)*+)(?<file>[^;:/~$][^;:]*)(?<rest>;.*|)");
-
     private static final Pattern SCHEMA = Pattern.compile("(?i)[?&;](?:current)?schema=([^&;]*)");
 
     private DatabaseUrl() {}
@@ -34,23 +27,17 @@ final class DatabaseUrl {
     }
 
     /** Returns the URL with an absolute path for the file of an embedded database. */
-    static String resolve(String url, Path directory, Place place) {
-        Matcher sqlite = SQLITE.matcher(url);
-        if (sqlite.matches() && !url.contains(":memory:") && !url.contains("mode=memory")) {
-            boolean isUri = sqlite.group("uri") != null;
-            Path base = isUri ? Path.of(directory.toString().replace("%", "%25").replace("#", "%23")) : directory;
-            return rebuild(sqlite, base, '?', place);
+    private static String resolve(String url, Path directory, Place place) {
+        EmbeddedUrl embedded = EmbeddedUrl.of(url);
+        if (embedded == null) {
+            return url;
         }
-        Matcher h2 = H2.matcher(url);
-        return h2.matches() ? rebuild(h2, directory, ';', place) : url;
-    }
-
-    private static String rebuild(Matcher url, Path directory, char separator, Place place) {
-        String file = FilePath.resolve(directory, url.group("file"), place);
-        if (file.indexOf(separator) >= 0) {
-            throw place.error("the database's folder has a '" + separator + "' in its name: rename the folder");
+        String file = FilePath.resolve(embedded.spelling(directory), embedded.file(), place);
+        if (file.indexOf(embedded.separator()) >= 0) {
+            throw place.error(
+                    "the database's folder has a '" + embedded.separator() + "' in its name: rename the folder");
         }
-        return url.group("start") + file + url.group("rest");
+        return embedded.withFile(file).text();
     }
 
     /** Returns whether two connectors have the same database and default schema, whatever their logins are. */
