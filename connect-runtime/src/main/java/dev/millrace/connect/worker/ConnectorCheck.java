@@ -7,10 +7,13 @@ import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
@@ -25,6 +28,12 @@ public final class ConnectorCheck {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]+:[^}]*}");
 
+    /** Finds the problems between connectors, which no single validation shows. */
+    public interface Review {
+        /** Takes the configs and their validations, by the connector's name. A plugin that can't be created has no validation. */
+        List<Problem> of(Map<String, Map<String, String>> configs, Map<String, ConfigValidation> validations);
+    }
+
     private ConnectorCheck() {}
 
     /**
@@ -35,13 +44,12 @@ public final class ConnectorCheck {
      * @param connectors complete configs, by name
      */
     public static List<Problem> beforeRun(
-            WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
+            WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors, Review review) {
         List<Problem> found = new ArrayList<>();
         withValidator(
                 worker,
                 plugins,
-                validator -> connectors.forEach(
-                        (name, config) -> found.addAll(problems(name, () -> validator.validate(config)))));
+                validator -> found.addAll(problems(connectors, (name, config) -> validator.validate(config), review)));
         found.removeIf(problem ->
                 !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
         return found;
@@ -50,23 +58,38 @@ public final class ConnectorCheck {
     /**
      * Returns all problems of these configs. Values that refer to a config provider are not checked.
      *
-     * @param deep whether to run the plugins' own checks, which may open files and connections
+     * @param deep whether to run the own checks of a connector's plugin, which may open files and connections
      */
-    public static List<Problem> lint(WorkerConfig worker, Map<String, Map<String, String>> connectors, boolean deep) {
+    public static List<Problem> lint(
+            WorkerConfig worker, Map<String, Map<String, String>> connectors, Predicate<String> deep, Review review) {
         List<Problem> found = new ArrayList<>();
         withValidator(
                 worker,
-                validator -> connectors.forEach((name, config) -> {
-                    for (Problem problem : problems(
-                            name, () -> deep ? validator.validate(config) : validator.validateDefinitions(config))) {
-                        if (!problem.blocks()
-                                || !REFERENCE
-                                        .matcher(config.getOrDefault(problem.setting(), ""))
-                                        .find()) {
-                            found.add(problem);
-                        }
-                    }
-                }));
+                validator -> found.addAll(problems(
+                        connectors,
+                        (name, config) ->
+                                deep.test(name) ? validator.validate(config) : validator.validateDefinitions(config),
+                        review)));
+        found.removeIf(problem -> problem.blocks()
+                && hasReference(
+                        connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
+        return found;
+    }
+
+    /** Returns whether a value refers to a config provider. */
+    public static boolean hasReference(String value) {
+        return REFERENCE.matcher(value).find();
+    }
+
+    private static List<Problem> problems(
+            Map<String, Map<String, String>> connectors,
+            BiFunction<String, Map<String, String>, ConfigValidation> validate,
+            Review review) {
+        List<Problem> found = new ArrayList<>();
+        Map<String, ConfigValidation> validations = new HashMap<>();
+        connectors.forEach((name, config) -> found.addAll(
+                problems(name, () -> validations.computeIfAbsent(name, absent -> validate.apply(name, config)))));
+        found.addAll(review.of(connectors, validations));
         return found;
     }
 

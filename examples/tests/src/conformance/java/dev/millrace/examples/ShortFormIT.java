@@ -45,9 +45,15 @@ class ShortFormIT {
                 url: jdbc:sqlite:shop.db
                 cursor: nme                              # sources.h.cursor: … did you mean name?
               i: {url: "jdbc:sqlite:shop.db"}
+              p: {url: "jdbc:sqlite:shop.db"}
+              q: {url: "jdbc:sqlite:shop.db"}
               j: {type: NoSuchSource}                    # sources.j.type: … NoSuchSource
             sinks:
               k: {path: out, from: [a, b, c, d, e, f, g, h, j]}
+              n: {url: "jdbc:sqlite:no/copy.db", from: i} # sinks.n.url: … does not exist; create it
+              o:
+                url: jdbc:sqlite:copy.db
+                from: [p, q]                             # sinks.o.from: the topics p.users and q.users would both be written to users
               l:
                 path: other
                 from: i

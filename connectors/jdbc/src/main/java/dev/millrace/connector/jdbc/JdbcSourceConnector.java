@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.values.Translation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.Config;
@@ -44,9 +45,15 @@ public class JdbcSourceConnector extends SourceConnector {
         return translation.definition();
     }
 
+    /** Recommends the tables that it has found as the values of {@code table.patterns}. */
     @Override
     public Config validate(Map<String, String> settings) {
-        return translation.validate(settings, DatabaseCheck::run);
+        List<Object> tables = new ArrayList<>();
+        Config result = translation.validate(settings, all -> tables.addAll(DatabaseCheck.run(all)));
+        result.configValues().stream()
+                .filter(value -> value.name().equals(SourceSettings.PATTERNS))
+                .forEach(value -> value.recommendedValues(tables));
+        return result;
     }
 
     @Override

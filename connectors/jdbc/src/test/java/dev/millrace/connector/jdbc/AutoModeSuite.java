@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -182,6 +183,14 @@ abstract class AutoModeSuite extends SourceFixture {
     void named_columns_are_the_key_of_the_tables_that_have_them() {
         assertThat(run("pk.fields=note", "table.patterns=notes,events"))
                 .containsExactly("events 1", "notes same", "notes same");
+    }
+
+    @Test
+    void validation_recommends_the_tables_that_it_would_read() {
+        assertThat(new JdbcSourceConnector().validate(source.settings).configValues())
+                .flatExtracting(ConfigValue::recommendedValues)
+                .map(table -> table.toString().toLowerCase(Locale.ROOT))
+                .containsExactlyInAnyOrder("events", "notes", "orders");
     }
 
     @Test

@@ -8,28 +8,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Names the tables, indexes or files of a sink after its topics. */
 final class Targets {
+
+    static final String TRANSFORM = "dev.millrace.connector.transforms.TargetName";
 
     private Targets() {}
 
     /** @throws PipelineException when two topics would have one target */
     static void addTo(Draft draft, List<Topics> topics) {
         Place from = draft.endpoint().at("from");
-        Map<String, Topics> targets = new HashMap<>();
-        for (Topics topic : topics) {
-            Topics other = topic.isOne() ? targets.put(topic.target().toLowerCase(Locale.ROOT), topic) : null;
-            if (other != null && !other.start().equals(topic.start())) {
-                throw from.error("the topics " + other + " and " + topic + " would both be written to " + topic.target()
-                        + ": give each a sink of its own, with from: and table:");
-            }
-        }
+        clash(topics).ifPresent(message -> {
+            throw from.error(message);
+        });
         if (topics.stream().allMatch(topic -> topic.isOne() && topic.target().equals(topic.start()))) {
             return;
         }
-        String transform = draft.transform("target", "dev.millrace.connector.transforms.TargetName", from);
+        String transform = draft.transform("target", TRANSFORM, from);
         String prefixes = topics.stream()
                 .map(Topics::prefix)
                 .filter(prefix -> !prefix.isEmpty())
@@ -39,5 +37,18 @@ final class Targets {
         if (!prefixes.isEmpty()) {
             draft.set(transform + "prefix.regex", prefixes, from);
         }
+    }
+
+    /** Returns the message for the first two topics with one target. */
+    static Optional<String> clash(List<Topics> topics) {
+        Map<String, Topics> targets = new HashMap<>();
+        for (Topics topic : topics) {
+            Topics other = topic.isOne() ? targets.put(topic.target().toLowerCase(Locale.ROOT), topic) : null;
+            if (other != null && !other.start().equals(topic.start())) {
+                return Optional.of("the topics " + other + " and " + topic + " would both be written to "
+                        + topic.target() + ": give each a sink of its own, with from: and table:");
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -10,6 +10,7 @@ import dev.millrace.connector.values.NearestName;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -29,31 +30,35 @@ public final class DatabaseCheck {
     }
 
     /**
-     * Checks the settings.
+     * Checks the settings, and returns the names of the tables that the mode {@code auto} would read.
      *
      * @throws SettingException for the first mistake
      */
-    public static void run(Map<String, String> settings) {
+    public static List<String> run(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
+        List<String> tables = new ArrayList<>();
         if (config.mode == SourceConfig.Mode.AUTO) {
             new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
-                    .run(false, database -> new DatabaseCheck(config, config.relationsOf(database)).check());
+                    .run(
+                            false,
+                            database -> tables.addAll(new DatabaseCheck(config, config.relationsOf(database)).check()));
         }
+        return tables;
     }
 
-    private void check() {
+    private List<String> check() {
         if (config.query == null) {
-            checkTables();
-        } else {
-            checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
+            return checkTables();
         }
+        checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
+        return List.of();
     }
 
     private ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
         return new ScanPlanner(config, relations.session().dialect(), table, relation);
     }
 
-    private void checkTables() {
+    private List<String> checkTables() {
         Map<QualifiedName, String> all = config.listTables(relations);
         config.tables.requireMatches(all);
         List<QualifiedName> selected = config.tables.select(all);
@@ -69,6 +74,7 @@ public final class DatabaseCheck {
                     .map(table -> planner(table, relations.ofTable(table.name())))
                     .toList());
         }
+        return selected.stream().map(config.tables::nameOf).toList();
     }
 
     private void checkColumns(List<ScanPlanner> planners) {

@@ -28,7 +28,7 @@ public final class SourceSettings {
     static final String TIMESTAMP_DELAY_MS = "timestamp.delay.interval.ms";
     static final String WAIT_FOR_TRANSACTIONS = "wait.for.open.transactions";
     static final String VALIDATE_NON_NULL = "validate.non.null";
-    static final String PATTERNS = "table.patterns";
+    public static final String PATTERNS = "table.patterns";
     static final String WHITELIST = "table.whitelist";
     static final String BLACKLIST = "table.blacklist";
     static final String INCLUDE_LIST = "table.include.list";

@@ -18,7 +18,7 @@ public record Topics(String start, @Nullable String family, String prefix) {
     }
 
     /** Returns the topic of a table. Connectors write an underscore for each character that Kafka refuses. */
-    static Topics table(String prefix, String table) {
+    public static Topics table(String prefix, String table) {
         return new Topics(prefix + table.replaceAll("[^a-zA-Z0-9._-]", "_"), null, literal(prefix));
     }
 

@@ -11,8 +11,10 @@ import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.pipeline.plan.shortform.FoundTables;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Files;
@@ -22,6 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 
@@ -70,14 +74,30 @@ public final class LintCommand extends ResultCommand {
         Declaration declaration = plan.declaration();
         DeclarationArgument.requireContent(invocation, declaration);
         Map<String, Map<String, String>> configs = plan.configs();
-        Stream<Finding> settings = ConnectorCheck.lint(worker(invocation), configs, invocation.has("deep")).stream()
-                .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
+        Set<String> deep = plan.connectors().stream()
+                .filter(connector -> invocation.has("deep") || opensOnlyFiles(connector))
+                .map(DeclaredConnector::name)
+                .collect(Collectors.toSet());
+        Stream<Finding> settings =
+                ConnectorCheck.lint(worker(invocation), configs, deep::contains, FoundTables::clashes).stream()
+                        .map(problem ->
+                                Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
                 configs.size(),
                 Stream.concat(declaration.errors().stream().map(Finding::ofFileError), settings)
                         .sorted(Comparator.comparing((Finding finding) -> String.valueOf(finding.file()))
                                 .thenComparing(finding -> Objects.requireNonNullElse(finding.line(), 0)))
                         .toList());
+    }
+
+    /** Returns whether a part of the short form has its data in files. H2 is left out, since a worker may have its file locked. */
+    private static boolean opensOnlyFiles(DeclaredConnector connector) {
+        boolean hasFiles =
+                connector.keys().values().stream().anyMatch(key -> key.endsWith("." + connector.label() + ".path"))
+                        || connector.config().getOrDefault("connection.url", "").startsWith("jdbc:sqlite:");
+        return hasFiles
+                && !connector.keys().isEmpty()
+                && connector.config().values().stream().noneMatch(ConnectorCheck::hasReference);
     }
 
     private static WorkerConfig worker(Invocation invocation) throws UsageException {
