@@ -111,7 +111,7 @@ final class BadRecordSearch {
             suspects -= fresh;
             consecutive = 0;
         }
-        settings.counters().out(part.size());
+        batch.onAccepted(part);
         finish(part, ends);
         return 0;
     }

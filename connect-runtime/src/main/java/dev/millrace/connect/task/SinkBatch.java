@@ -16,6 +16,7 @@ final class SinkBatch {
     private final TopicsInUse topicsInUse;
     private final List<ConsumedRecord> records = new ArrayList<>();
     private final DeadOffsets dead;
+    private final DeliveredOffsets delivered = new DeliveredOffsets();
 
     SinkBatch(
             SinkTaskSettings settings,
@@ -78,6 +79,11 @@ final class SinkBatch {
         if (settings.recovery().hasQueue()) {
             dead.add(position);
         }
+    }
+
+    /** Counts records that the connector has accepted. */
+    void onAccepted(List<ConsumedRecord> accepted) {
+        settings.counters().delivered(accepted.size(), delivered.add(accepted));
     }
 
     /** Returns the waiting records. The caller removes those that are done. */

@@ -18,6 +18,7 @@ public final class TaskCounters {
     private final ConnectorLedger ledger;
     private final AtomicLong in = new AtomicLong();
     private final AtomicLong out = new AtomicLong();
+    private final AtomicLong distinctOut = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong retried = new AtomicLong();
@@ -50,7 +51,13 @@ public final class TaskCounters {
     }
 
     void out(int records) {
+        delivered(records, 0);
+    }
+
+    /** Counts records that a sink's connector has accepted, of which it has had some before. */
+    void delivered(int records, int again) {
         out.addAndGet(records);
+        distinctOut.addAndGet(records - again);
     }
 
     void skip() {
@@ -153,6 +160,11 @@ public final class TaskCounters {
     /** Records acknowledged by the broker or delivered to the connector. */
     public long out() {
         return out.get();
+    }
+
+    /** Like {@link #out}, without the second delivery of a record. */
+    public long distinctOut() {
+        return distinctOut.get();
     }
 
     /** Records dropped by a transformation, or in a transaction that the connector has aborted. */

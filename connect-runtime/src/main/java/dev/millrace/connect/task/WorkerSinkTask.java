@@ -243,7 +243,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             }
             return;
         }
-        settings.counters().out(batch.records().size());
+        batch.onAccepted(batch.records());
         batch.records().clear();
     }
 

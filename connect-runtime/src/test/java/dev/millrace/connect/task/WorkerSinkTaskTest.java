@@ -215,6 +215,21 @@ class WorkerSinkTaskTest {
         }
 
         @Test
+        void counts_a_record_once_that_it_delivers_again() {
+            start();
+            arrive("0", "1");
+            step();
+            task.context().offset(LINES_0, 1);
+            step();
+            consumer.addRecord(new ConsumerRecord<>("lines", 0, 1, null, new byte[] {'1'}));
+            arrive("2");
+            step();
+
+            assertThat(task.values).containsExactly(0L, 1L, 1L, 2L);
+            assertThat(counters.distinctOut()).isEqualTo(3);
+        }
+
+        @Test
         void lets_the_connector_pause_partitions() {
             start();
             step();

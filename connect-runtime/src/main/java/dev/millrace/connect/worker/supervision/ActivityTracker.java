@@ -76,8 +76,9 @@ final class ActivityTracker {
             handled = 0;
             flow = new Activity.Flow(0, 0, 0, null, flow.lastProgressAt(), flow.lastError());
         } else if (nowMs - sampledAtMs >= SAMPLE_INTERVAL_MS) {
-            long records = job == null ? counters.out() : job.processed();
-            long nowHandled = (job == null ? records : job.steps()) + counters.skipped() + counters.deadLettered();
+            long records = job == null ? counters.distinctOut() : job.processed();
+            long nowHandled =
+                    (job == null ? counters.out() : job.steps()) + counters.skipped() + counters.deadLettered();
             long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
             String error = counters.lastError();
             flow = new Activity.Flow(
