@@ -10,6 +10,8 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,15 +25,27 @@ public record Audit(Progress progress) {
 
     /** @param compacted see {@link Books} */
     public List<Finding> all(End end, Predicate<String> compacted) {
-        List<Finding> findings = new ArrayList<>(missingTopics(end.topics()));
+        List<Finding> findings = new ArrayList<>(missingTopics(end.topics(), List.of()));
         findings.addAll(balance(end.counted(), new Books(compacted)));
         return findings;
     }
 
+    /** Checks a pipeline that still runs. A source that does not tell its topics may yet write any with its prefix. */
     public List<Finding> missingTopics(Set<String> existing) {
+        return missingTopics(
+                existing,
+                progress.graph().of(Account.Kind.SOURCE).stream()
+                        .filter(source -> progress.connector(source.connector()).stream()
+                                .allMatch(local -> local.declaredTopics().isEmpty()))
+                        .flatMap(source -> ShortForm.topicsOf(source.config()).stream())
+                        .filter(topics -> !topics.isOne())
+                        .toList());
+    }
+
+    private List<Finding> missingTopics(Set<String> existing, List<Topics> possible) {
         Graph graph = progress.graph();
         boolean allKnown = graph.of(Account.Kind.JOB).stream().allMatch(job -> job.topics() != null);
-        var missing = new MissingTopics(existing, planned(), allKnown);
+        var missing = new MissingTopics(existing, planned(), possible, allKnown);
         return graph.subscribers().stream()
                 .flatMap(part -> missing.of(part).stream())
                 .toList();

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.report;
 
 import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,9 +15,10 @@ import java.util.regex.Pattern;
  *
  * @param existing the topics of the cluster
  * @param planned the topics that parts of the pipeline write if they have records
+ * @param possible the families of topics that sources may write too
  * @param allKnown whether {@code planned} covers all parts; jobs of other processes may write any topic
  */
-record MissingTopics(Set<String> existing, Set<String> planned, boolean allKnown) {
+record MissingTopics(Set<String> existing, Set<String> planned, List<Topics> possible, boolean allKnown) {
 
     private static final int LISTED_MAX = 5;
 
@@ -36,7 +38,7 @@ record MissingTopics(Set<String> existing, Set<String> planned, boolean allKnown
     }
 
     private Finding ofTopic(Subscriber part, String topic) {
-        if (allKnown && !planned.contains(topic)) {
+        if (allKnown && !planned.contains(topic) && possible.stream().noneMatch(family -> family.includes(topic))) {
             return Finding.error(
                     part,
                     "reads topic " + topic + ", which does not exist and which no part of the pipeline writes"
@@ -53,7 +55,10 @@ record MissingTopics(Set<String> existing, Set<String> planned, boolean allKnown
     /** The further topics of a job may come and go. */
     private Finding ofPattern(Subscriber part, Pattern pattern) {
         String text = "reads the topics that match " + pattern + ", and ";
-        if (part.isJob() || !allKnown || planned.stream().anyMatch(pattern.asMatchPredicate())) {
+        if (part.isJob()
+                || !allKnown
+                || planned.stream().anyMatch(pattern.asMatchPredicate())
+                || possible.stream().anyMatch(family -> family.meets(pattern))) {
             return Finding.warning(part, text + "nothing was written to any");
         }
         return Finding.error(

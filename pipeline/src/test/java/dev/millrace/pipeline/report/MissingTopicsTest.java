@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,9 +15,11 @@ class MissingTopicsTest {
 
     private static final Set<String> EXISTING = Set.of("orders", "foreign");
     private static final Set<String> PLANNED = Set.of("orders", "returns");
+    private static final List<Topics> POSSIBLE = ShortForm.topicsOf(
+            Map.of("connector.class", "io.debezium.connector.postgresql.PostgresConnector", "topic.prefix", "crm"));
 
     private static List<String> verdicts(Subscriber part, boolean allKnown) {
-        return new MissingTopics(EXISTING, PLANNED, allKnown)
+        return new MissingTopics(EXISTING, PLANNED, POSSIBLE, allKnown)
                 .of(part).stream()
                         .map(finding -> (finding.fails() ? "error: " : "warning: ") + finding.text())
                         .toList();
@@ -55,6 +59,13 @@ class MissingTopicsTest {
         assertThat(ofSink("topics", "returns")).startsWith("warning: ");
         assertThat(ofSink("topics.regex", "ret.*")).startsWith("warning: ");
         assertThat(ofJob("returns")).startsWith("warning: ");
+    }
+
+    @Test
+    void only_warns_of_topics_that_a_source_may_yet_write_under_its_prefix() {
+        assertThat(ofSink("topics.regex", "crm\\..+\\.[^.]+")).startsWith("warning: ");
+        assertThat(ofJob("crm.public.customers")).startsWith("warning: ");
+        assertThat(ofJob("crn.public.customers")).startsWith("error: ");
     }
 
     @Test
