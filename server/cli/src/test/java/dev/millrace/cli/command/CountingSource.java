@@ -3,34 +3,17 @@ package dev.millrace.cli.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 
 /** Writes the numbers from 1 to {@code count} once to each topic in {@code to}, padded to {@code width}. With {@code keyed}, they are the keys too. */
-public final class CountingSource extends SourceConnector {
-
-    private Map<String, String> config;
-
-    @Override
-    public void start(Map<String, String> settings) {
-        config = settings;
-    }
+public final class CountingSource extends TestSource {
 
     @Override
     public Class<? extends Task> taskClass() {
         return Reader.class;
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int max) {
-        return List.of(config);
     }
 
     @Override
@@ -43,17 +26,7 @@ public final class CountingSource extends SourceConnector {
                 .define("keyed", ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.HIGH, "");
     }
 
-    @Override
-    public void stop() {}
-
-    @Override
-    public String version() {
-        return "1";
-    }
-
-    public static final class Reader extends SourceTask {
-
-        private final BlockingQueue<List<SourceRecord>> batches = new LinkedBlockingQueue<>();
+    public static final class Reader extends BatchTask {
 
         @Override
         public void start(Map<String, String> settings) {
@@ -76,19 +49,6 @@ public final class CountingSource extends SourceConnector {
                     batches.add(batch);
                 }
             }
-        }
-
-        @Override
-        public List<SourceRecord> poll() throws InterruptedException {
-            return batches.poll(20, TimeUnit.MILLISECONDS);
-        }
-
-        @Override
-        public void stop() {}
-
-        @Override
-        public String version() {
-            return "1";
         }
     }
 }

@@ -1,25 +1,16 @@
 package dev.millrace.cli.command;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.sink.SinkTask;
 import org.slf4j.LoggerFactory;
 
 /** A sink that discards its records, and fails where its setting {@code fail.in} says. */
-public final class DeployedSink extends SinkConnector {
-    private Map<String, String> settings = Map.of();
-
-    @Override
-    public String version() {
-        return "1";
-    }
+public final class DeployedSink extends TestSink {
 
     @Override
     public ConfigDef config() {
@@ -30,18 +21,8 @@ public final class DeployedSink extends SinkConnector {
     }
 
     @Override
-    public void start(Map<String, String> config) {
-        settings = config;
-    }
-
-    @Override
     public Class<? extends Task> taskClass() {
         return Discard.class;
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int max) {
-        return List.of(settings);
     }
 
     @Override
@@ -50,9 +31,6 @@ public final class DeployedSink extends SinkConnector {
         return true;
     }
 
-    @Override
-    public void stop() {}
-
     private static void failIn(String method, Map<String, String> config) {
         if (method.equals(config.get("fail.in"))) {
             throw new ConnectException("broken in " + method);
@@ -60,11 +38,7 @@ public final class DeployedSink extends SinkConnector {
     }
 
     /** The task. */
-    public static final class Discard extends SinkTask {
-        @Override
-        public String version() {
-            return "1";
-        }
+    public static final class Discard extends PlainTask {
 
         @Override
         public void start(Map<String, String> config) {
@@ -74,8 +48,5 @@ public final class DeployedSink extends SinkConnector {
 
         @Override
         public void put(Collection<SinkRecord> records) {}
-
-        @Override
-        public void stop() {}
     }
 }

@@ -4,60 +4,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 
 /**
  * Returns one batch with good records at both ends, and a record for each kind of failure between them. With the setting
  * {@code unreachable}, it waits for its system forever.
  */
-public final class FlawedSource extends SourceConnector {
+public final class FlawedSource extends TestSource {
 
     static final Set<String> COMMITTED = ConcurrentHashMap.newKeySet();
-
-    private Map<String, String> config;
-
-    @Override
-    public void start(Map<String, String> settings) {
-        config = settings;
-    }
 
     @Override
     public Class<? extends Task> taskClass() {
         return Reader.class;
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int max) {
-        return List.of(config);
-    }
-
-    @Override
-    public ConfigDef config() {
-        return new ConfigDef();
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public String version() {
-        return "1";
-    }
-
-    public static final class Reader extends SourceTask {
+    public static final class Reader extends BatchTask {
 
         private static final Map<String, String> PARTITION = Map.of("file", "a");
-        private final BlockingQueue<List<SourceRecord>> batches = new LinkedBlockingQueue<>();
         private String topic;
 
         @Override
@@ -85,21 +53,8 @@ public final class FlawedSource extends SourceConnector {
         }
 
         @Override
-        public List<SourceRecord> poll() throws InterruptedException {
-            return batches.poll(20, TimeUnit.MILLISECONDS);
-        }
-
-        @Override
         public void commit() {
             COMMITTED.add(topic);
-        }
-
-        @Override
-        public void stop() {}
-
-        @Override
-        public String version() {
-            return "1";
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.millrace.cli.command;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,51 +10,23 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.DataException;
-import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.sink.SinkTask;
 import org.slf4j.LoggerFactory;
 
 /** Writes and commits in {@code flush} only. Reads each partition twice, reports the value 2, and warns at its start. */
-public final class HoldingSink extends SinkConnector {
+public final class HoldingSink extends TestSink {
 
     /** Each record as {@code topic=value}. */
     static final Set<String> WRITTEN = ConcurrentHashMap.newKeySet();
-
-    private Map<String, String> config;
-
-    @Override
-    public void start(Map<String, String> settings) {
-        config = settings;
-    }
 
     @Override
     public Class<? extends Task> taskClass() {
         return Writer.class;
     }
 
-    @Override
-    public List<Map<String, String>> taskConfigs(int max) {
-        return Collections.nCopies(max, config);
-    }
-
-    @Override
-    public ConfigDef config() {
-        return new ConfigDef();
-    }
-
-    @Override
-    public void stop() {}
-
-    @Override
-    public String version() {
-        return "1";
-    }
-
-    public static final class Writer extends SinkTask {
+    public static final class Writer extends PlainTask {
 
         private final List<String> held = new ArrayList<>();
         private final Set<TopicPartition> rewound = new HashSet<>();
@@ -93,14 +64,6 @@ public final class HoldingSink extends SinkConnector {
             Map<TopicPartition, OffsetAndMetadata> safe = new HashMap<>(flushed);
             safe.keySet().retainAll(offsets.keySet());
             return safe;
-        }
-
-        @Override
-        public void stop() {}
-
-        @Override
-        public String version() {
-            return "1";
         }
     }
 }
