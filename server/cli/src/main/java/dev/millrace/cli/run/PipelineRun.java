@@ -130,6 +130,10 @@ public final class PipelineRun implements AutoCloseable {
             try {
                 Logs.to(data.resolve("millrace.log"));
                 console.line("data in " + data);
+                if (cluster != null && options.fresh()) {
+                    console.line("note: --fresh deletes nothing on " + cluster.bootstrapServers()
+                            + ", so the parts continue from their offsets there");
+                }
                 folder.requireRoom();
                 folder.requireFormat(part.whole().format());
                 if (cluster != null) {
