@@ -20,6 +20,10 @@ public record Source(
         return Boolean.TRUE.equals(follow);
     }
 
+    public Source withoutKey() {
+        return new Source(endpoint, topic, tables, List.of(), follow, cursor);
+    }
+
     /** Returns the name of its only topic. */
     public String topicName() {
         return topic == null ? endpoint.name() : topic;

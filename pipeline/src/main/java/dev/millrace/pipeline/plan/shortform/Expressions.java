@@ -2,7 +2,9 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.SourceType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +32,21 @@ final class Expressions {
     private static final Pattern GUARD = Pattern.compile("(?<![\\w.])(has\\s*\\(|topic\\b|in\\s+value\\b(?![.\\[]))");
 
     private Expressions() {}
+
+    /** Translates a source with its expressions. A key that {@code select} computes is taken after them, unless it is a table's. */
+    static void translate(Source source, SourceType type, Draft draft) {
+        Endpoint endpoint = source.endpoint();
+        boolean computesKey = endpoint.url() == null && source.key().stream().anyMatch(endpoint.select()::containsKey);
+        type.translate(computesKey ? source.withoutKey() : source, draft);
+        addTo(draft);
+        columns(endpoint).forEach((column, place) -> type.requireColumn(column, place, draft));
+        if (computesKey) {
+            SourceType.keyFromValue(source, draft);
+            source.key().stream()
+                    .filter(column -> !endpoint.select().containsKey(column))
+                    .forEach(column -> type.requireColumn(column, endpoint.at("key"), draft));
+        }
+    }
 
     static void addTo(Draft draft) {
         Endpoint endpoint = draft.endpoint();

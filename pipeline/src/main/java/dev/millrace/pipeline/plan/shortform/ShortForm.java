@@ -34,6 +34,7 @@ public final class ShortForm {
     private final Map<String, JobTopics> jobTopics;
     private final BadRecords badRecords;
     private final Converters converters;
+    private final Collisions collisions;
     private final JobOutputs jobOutputs;
     private final Map<String, Pipeline.Topic> topics;
     private final List<SourcePart> sources = new ArrayList<>();
@@ -43,6 +44,7 @@ public final class ShortForm {
         this.pipeline = pipeline;
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
+        this.collisions = new Collisions(pipeline);
         this.jobOutputs = new JobOutputs(jobTopics.values());
         this.converters = new Converters(pipeline);
         this.topics = new LinkedHashMap<>(pipeline.topics());
@@ -114,12 +116,11 @@ public final class ShortForm {
     private void addSource(Source source) {
         SourceType type = Types.of(source);
         Draft draft = draft(source.endpoint(), type.connectorClass());
-        type.translate(source, draft);
-        Expressions.addTo(draft);
-        Expressions.columns(source.endpoint()).forEach((column, place) -> type.requireColumn(column, place, draft));
+        Expressions.translate(source, type, draft);
         badRecords.addTo(draft, type);
-        sources.add(new SourcePart(
-                source, type, draft, Writer.ofSource(source.endpoint().place(), type, draft.config())));
+        Writer writer = Writer.ofSource(source.endpoint().place(), type, draft.config());
+        collisions.checkSource(writer);
+        sources.add(new SourcePart(source, type, draft, writer));
     }
 
     private Draft addSink(Sink sink, Subscription subscription, boolean finite) {
@@ -135,6 +136,7 @@ public final class ShortForm {
             subscription.addTo(draft);
         }
         type.translate(sink, input, draft);
+        collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
         Expressions.addTo(draft);
         jobOutputs.addTo(draft, type, subscription).forEach(this::compact);
         if (type.namesTargetsByTopic(sink)) {

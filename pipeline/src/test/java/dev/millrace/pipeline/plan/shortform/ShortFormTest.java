@@ -200,6 +200,17 @@ class ShortFormTest {
     }
 
     @Test
+    void a_key_that_is_computed_is_taken_after_the_expressions() throws IOException {
+        Pipeline pipeline = expand("sources: {a: {path: a.csv, key: [shop, id], select: {id: value.nr + 1}}}");
+
+        assertThat(pipeline.connectors().get("job-a"))
+                .containsEntry("transforms", "select1,key")
+                .containsEntry("transforms.key.fields", "shop,id")
+                .containsEntry("required.columns", "nr,shop")
+                .doesNotContainKey("schema.generation.key.fields");
+    }
+
+    @Test
     void the_text_of_an_expansion_reads_as_the_same_pipeline() throws IOException {
         Pipeline pipeline = expand("""
                 sources:

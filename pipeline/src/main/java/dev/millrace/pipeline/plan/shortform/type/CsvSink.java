@@ -47,7 +47,7 @@ final class CsvSink implements SinkType {
         String file = sink.table() == null ? TOPIC : sink.table();
         if (isOneFile(sink)) {
             if (sink.table() != null) {
-                throw sink.endpoint().at("table").error("path names the file already: remove table");
+                throw sink.endpoint().at("table").error("the file has its name already: remove one of the names");
             }
             if (!input.isOneTopic()) {
                 throw place.error("one file can't hold " + input.topics() + ": name a folder, or one topic in from:");
@@ -87,6 +87,17 @@ final class CsvSink implements SinkType {
     @Override
     public boolean isOneFile(Sink sink) {
         return sink.endpoint().paths().stream().anyMatch(path -> EXTENSIONS.contains(FilePath.extension(path)));
+    }
+
+    @Override
+    public List<String> files(Input input, Draft draft) {
+        if (draft.isGiven(TEMPLATE)) {
+            return List.of(); // It may keep the files of two sinks apart.
+        }
+        String file = draft.get(FOLDER) + "/" + draft.get(TEMPLATE);
+        return input.topics().stream()
+                .map(topics -> file.replace(TOPIC, topics.isOne() ? topics.target() : topics.regex()))
+                .toList();
     }
 
     @Override

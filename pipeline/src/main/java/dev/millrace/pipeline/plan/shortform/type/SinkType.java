@@ -46,6 +46,11 @@ public interface SinkType {
         return false;
     }
 
+    /** Returns the files that no other sink may write. A pattern stands for those of a family of topics. */
+    default List<String> files(Input input, Draft draft) {
+        return List.of();
+    }
+
     /** Returns whether a record replaces the one before it with the same key, and the sink's config leaves the keys to the short form. */
     default boolean replacesByKey(Draft draft) {
         return false;
