@@ -73,12 +73,9 @@ public record TableDefinition(Schema columns, List<String> key) {
      * @throws ValueException when the header has another text than that of {@link #header}
      */
     public static @Nullable TableDefinition of(ConnectRecord<?> record) throws ValueException {
-        Header header = record.headers().lastWithName(HEADER);
-        Object value = header == null ? null : header.value();
+        String text = TableHeader.text(record, HEADER);
         try {
-            return value == null
-                    ? null
-                    : parse(value instanceof byte[] bytes ? new String(bytes, UTF_8) : value.toString());
+            return text == null ? null : parse(text);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DataException e) {
             throw new ValueException("has a damaged header " + HEADER);
         }

@@ -37,15 +37,23 @@ public final class TableHeader {
 
     /** Returns the name of the table that the record's topic stands for; null if the topic is that name. */
     public static @Nullable String of(ConnectRecord<?> record) {
-        Header header = record.headers().lastWithName(HEADER);
+        String text = text(record, HEADER);
+        if (text == null) {
+            return null;
+        }
+        String start = PREFIX + plain(record.topic()) + ":";
+        return text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
+    }
+
+    /** Returns the text of a header, whatever its converter has made of it; null without one. */
+    static @Nullable String text(ConnectRecord<?> record, String name) {
+        Header header = record.headers().lastWithName(name);
         if (header == null || header.value() == null) {
             return null;
         }
-        String text = header.value() instanceof byte[] bytes
+        return header.value() instanceof byte[] bytes
                 ? new String(bytes, UTF_8)
                 : header.value().toString();
-        String start = PREFIX + plain(record.topic()) + ":";
-        return text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
     }
 
     /** Returns a name with an underscore for each character but a to z, A to Z and digits. */
