@@ -2,8 +2,12 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.PipelineFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,5 +75,20 @@ class DatabasesTest {
         String yaml = "name: p\nsources: {shop: {url: 'jdbc:h2:a'}}\nsinks: {copy: {url: 'jdbc:h2:b'}}\n" + reader;
 
         assertThat(Expansion.of(folder, yaml).connectors().get("p-shop")).doesNotContainKey("table.definition.header");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.db, true", "out/a.db, true", "data/a.db,", "data/p/a.db,"})
+    void a_target_is_checked_unless_the_run_creates_its_folder(String file, String validates) throws IOException {
+        String yaml = "name: p\nsources: {a: {path: a.csv}}\nsinks: {copy: {url: 'jdbc:sqlite:" + file + "'}}";
+        Path typed = Files.writeString(folder.resolve(PipelineFile.NAME), yaml);
+        Pipeline pipeline = PipelineFile.read(typed, List.of())
+                .resolve(Map.of(), Map.of("pipeline.dir", "/p", "data.dir", "/p/data/p"));
+
+        assertThat(ShortForm.expand(pipeline, Map.of())
+                        .connectors()
+                        .get("p-copy")
+                        .get("connection.validate"))
+                .isEqualTo(validates);
     }
 }

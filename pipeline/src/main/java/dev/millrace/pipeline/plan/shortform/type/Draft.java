@@ -53,9 +53,11 @@ public final class Draft {
         return directory;
     }
 
-    /** Returns whether a setting names a place in the data folder, which a run creates after its checks. */
-    boolean isInDataFolder(String setting) {
-        return dataFolder != null && get(setting).contains(dataFolder + "/");
+    /** Returns whether a folder may appear only with the data folder, which a run creates after its checks. */
+    boolean comesWithDataFolder(Path folder) {
+        return dataFolder != null
+                && !directory.startsWith(folder)
+                && (folder.startsWith(dataFolder) || Path.of(dataFolder).startsWith(folder));
     }
 
     /** Sets a default of the short form. */

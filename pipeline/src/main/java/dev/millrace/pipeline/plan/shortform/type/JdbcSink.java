@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan.shortform.type;
 
 import dev.millrace.pipeline.declaration.Sink;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class JdbcSink implements SinkType {
     @Override
     public void translate(Sink sink, Input input, Draft draft) {
         DatabaseUrl.set(draft);
-        if (!draft.isInDataFolder(DatabaseUrl.SETTING)) {
+        if (canValidate(draft)) {
             draft.set("connection.validate", "true");
         }
         if (sink.table() != null) {
@@ -65,6 +66,13 @@ final class JdbcSink implements SinkType {
     @Override
     public boolean replacesByKey(Draft draft) {
         return !draft.isGiven("pk.mode") && !draft.isGiven("pk.fields");
+    }
+
+    private static boolean canValidate(Draft draft) {
+        EmbeddedUrl url = EmbeddedUrl.of(draft.get(DatabaseUrl.SETTING));
+        Path file = url == null ? null : url.path();
+        Path folder = file == null ? null : file.getParent();
+        return folder == null || !draft.comesWithDataFolder(folder);
     }
 
     @Override
