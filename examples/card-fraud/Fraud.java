@@ -34,7 +34,7 @@ public class Fraud implements Job {
                 .reduce(Burst::plus)
                 .toStream()
                 .filter((session, burst) -> burst.payments() >= PAYMENTS_MIN)
-                .mapValues(Fraud::alert)
+                .map((session, burst) -> KeyValue.pair(session.key(), alert(session, burst)))
                 .to("alerts");
         return builder.build();
     }
