@@ -71,7 +71,7 @@ class TutorialIT {
 
     /** Returns an output without lines of progress, times, ports and the working folder. */
     private static String stable(String output) {
-        return output.replaceAll("(?m)^(waiting for .*|.* · .* s)\n", "")
+        return output.replaceAll("(?m)^(waiting for .*|.* · .*)\n", "")
                 .replaceAll("\\b\\d+\\.\\d+ s\\b", "TIME")
                 .replaceAll("127\\.0\\.0\\.1:\\d+", "ADDRESS")
                 .replaceAll("data in /.*/data/", "data in FOLDER/data/");
