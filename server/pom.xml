@@ -15,6 +15,7 @@
   <packaging>pom</packaging>
 
   <modules>
+    <module>console</module>
     <module>process</module>
     <module>cli</module>
     <module>resolver</module>

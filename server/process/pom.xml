@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
+      <artifactId>millrace-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
       <artifactId>millrace-schema-registry</artifactId>
     </dependency>
     <!-- For the jobs of a run. -->
