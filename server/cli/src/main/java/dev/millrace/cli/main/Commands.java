@@ -1,6 +1,5 @@
 package dev.millrace.cli.main;
 
-import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.cluster.ClusterRebalanceCommand;
 import dev.millrace.cli.command.cluster.ClusterRemoveCommand;
 import dev.millrace.cli.command.cluster.ClusterStartCommand;
@@ -36,46 +35,70 @@ import dev.millrace.cli.command.server.ServerCommand;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
 
-/** Lists the commands in the order of the help. */
+/**
+ * Lists the commands by task, in the order of the help. A name of two words is a subcommand, and its first word may be a
+ * command too. The help has one line for each task that has commands.
+ */
 final class Commands {
 
     private Commands() {}
 
-    static List<Command> all() {
+    static List<Task> tasks() {
         return List.of(
-                new ServerCommand(),
-                new RunCommand(),
-                new ClusterStartCommand(),
-                new ClusterStatusCommand(),
-                new ClusterStopCommand(),
-                new ClusterRebalanceCommand(),
-                new ClusterRemoveCommand(),
-                new LintCommand(),
-                new DiffCommand(),
-                new ApplyCommand(),
-                new GetCommand(),
-                new DescribeCommand(),
-                new TargetStateCommand(TargetState.PAUSED),
-                new TargetStateCommand(TargetState.RUNNING),
-                new TargetStateCommand(TargetState.STOPPED),
-                new RestartCommand(),
-                new DeleteCommand(),
-                new HistoryCommand(),
-                new RollbackCommand(),
-                new ExportCommand(),
-                new OffsetsGetCommand(),
-                new OffsetsSetCommand(),
-                new OffsetsResetCommand(),
-                new OffsetsUndoCommand(),
-                new ExplainCommand(),
-                new PreviewCommand(),
-                new TestCommand(),
-                new DlqListCommand(),
-                new DlqShowCommand(),
-                new DlqReplayCommand(),
-                new CopyCommand(),
-                new InitCommand(),
-                new PluginInstallCommand(),
-                new PluginListCommand());
+                Task.of("Build", "show or copy data", new PreviewCommand(), new CopyCommand()),
+                Task.of("Build", "write and run a pipeline", new InitCommand(), new RunCommand()),
+                Task.of("Build", "check a pipeline", new LintCommand(), new ExplainCommand(), new TestCommand()),
+                Task.of(
+                        "Deploy",
+                        "change what a server runs",
+                        new DiffCommand(),
+                        new ApplyCommand(),
+                        new DeleteCommand()),
+                Task.of(
+                        "Deploy",
+                        "go back, or save as files",
+                        new HistoryCommand(),
+                        new RollbackCommand(),
+                        new ExportCommand()),
+                Task.of("Operate", "see states, rates and lag", new GetCommand(), new DescribeCommand()),
+                Task.of(
+                        "Operate",
+                        "control what runs",
+                        new TargetStateCommand(TargetState.PAUSED),
+                        new TargetStateCommand(TargetState.RUNNING),
+                        new TargetStateCommand(TargetState.STOPPED),
+                        new RestartCommand()),
+                Task.of(
+                        "Operate",
+                        "move a connector's offsets",
+                        new OffsetsGetCommand(),
+                        new OffsetsSetCommand(),
+                        new OffsetsResetCommand(),
+                        new OffsetsUndoCommand()),
+                Task.of(
+                        "Operate",
+                        "handle dead letters",
+                        new DlqListCommand(),
+                        new DlqShowCommand(),
+                        new DlqReplayCommand()),
+                Task.of("Data", "read and write records"),
+                Task.of("Data", "manage topics"),
+                Task.of("Data", "manage consumer groups"),
+                Task.of("Data", "see schemas"),
+                Task.of("Set up", "start a server", new ServerCommand()),
+                Task.of(
+                        "Set up",
+                        "run a cluster",
+                        new ClusterStartCommand(),
+                        new ClusterStatusCommand(),
+                        new ClusterStopCommand(),
+                        new ClusterRebalanceCommand(),
+                        new ClusterRemoveCommand()),
+                Task.of("Set up", "add connectors and drivers", new PluginInstallCommand(), new PluginListCommand()));
+    }
+
+    static CommandTree tree() {
+        return new CommandTree(
+                tasks().stream().flatMap(task -> task.commands().stream()).toList());
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.commons.cli.help.TextHelpAppendable;
@@ -12,7 +13,7 @@ import org.apache.commons.cli.help.TextHelpAppendable;
 /** Prints the text of {@code --help}. */
 final class Help {
 
-    private static final int COLUMNS = 92;
+    private static final int COLUMNS = 80;
     private static final int INDENT = 6;
 
     private final PrintWriter out;
@@ -33,20 +34,58 @@ final class Help {
                         .get());
     }
 
-    void printOverview(List<Command> commands) {
-        out.println("Usage: millrace COMMAND [OPTION]... [ARGUMENT]");
-        print(0, "Data pipelines on a log: a Kafka-compatible broker, a Connect runtime and streams in one program.");
-        for (Command command : commands) {
-            printItem((command.name() + " " + command.arguments()).strip(), command.description());
+    /** Prints all commands on one screen. */
+    void printOverview(List<Task> tasks) {
+        out.println("Usage: millrace COMMAND [OPTION]... [ARGUMENT]...");
+        out.println("Data pipelines on a log: a Kafka-compatible broker, Connect and streams in one.");
+        out.println();
+        String section = "";
+        for (Task task : tasks) {
+            if (!task.commands().isEmpty()) {
+                String heading = task.section().equals(section) ? "" : task.section();
+                out.printf("%-8s %-27s %s%n", heading, task.purpose(), synopsis(new CommandTree(task.commands())));
+                section = task.section();
+            }
         }
-        printItem("help [COMMAND]", "Shows what a command takes; so does millrace COMMAND --help.");
-        printOptions(withHelp(new Options()));
+        out.println();
+        out.println("millrace help COMMAND explains a command. millrace --version shows the version.");
     }
 
-    void print(Command command) {
+    /** Prints the command with this name, if there is one, and its subcommands. */
+    void print(String name, CommandTree tree) {
+        List<Command> subcommands = tree.below(name);
+        tree.find(name).ifPresent(command -> {
+            print(command);
+            if (!subcommands.isEmpty()) {
+                out.println();
+            }
+        });
+        if (!subcommands.isEmpty()) {
+            out.println("Usage: millrace " + name + " COMMAND [OPTION]... [ARGUMENT]...");
+            subcommands.forEach(
+                    command -> printItem((command.name() + " " + command.arguments()).strip(), command.description()));
+            out.println();
+            out.println("millrace help " + name + " COMMAND explains a command.");
+        }
+    }
+
+    private void print(Command command) {
         out.println(("Usage: millrace " + command.name() + " [OPTION]... " + command.arguments()).strip());
         print(0, command.description());
         printOptions(withHelp(command.options()));
+    }
+
+    /** Returns a list such as {@code get, dlq list|show}. Brackets enclose the subcommands of a word that also works alone. */
+    private static String synopsis(CommandTree tree) {
+        return tree.wordsAfter("").stream()
+                .map(word -> {
+                    String choices = String.join("|", tree.wordsAfter(word));
+                    if (choices.isEmpty()) {
+                        return word;
+                    }
+                    return word + " " + (tree.find(word).isPresent() ? "[" + choices + "]" : choices);
+                })
+                .collect(Collectors.joining(", "));
     }
 
     private void printOptions(Options options) {

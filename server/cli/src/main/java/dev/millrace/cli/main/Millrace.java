@@ -13,8 +13,6 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.cli.AlreadySelectedException;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.DefaultParser;
@@ -30,7 +28,7 @@ public final class Millrace {
     private static final String VERSION = "millrace 0.1.0";
     private static final String WARM_UP = "warm-up";
 
-    private final List<Command> commands = Commands.all();
+    private final CommandTree commands = Commands.tree();
     private final PrintWriter out;
     private final PrintWriter err;
 
@@ -65,7 +63,7 @@ public final class Millrace {
 
     /** Makes one argument of a command's name that has two words. */
     private String[] joinName(String... arguments) {
-        if (arguments.length < 2 || group(arguments[0]).isEmpty() || arguments[1].startsWith("-")) {
+        if (arguments.length < 2 || !commands.isSubcommand(arguments[0], arguments[1])) {
             return arguments;
         }
         String[] joined = Arrays.copyOfRange(arguments, 1, arguments.length);
@@ -81,7 +79,7 @@ public final class Millrace {
             return switch (first) {
                 case "" -> throw new UsageException("no command given");
                 case "-h", "--help" -> {
-                    new Help(out).printOverview(commands);
+                    help();
                     yield 0;
                 }
                 case "-V", "--version" -> {
@@ -94,10 +92,10 @@ public final class Millrace {
                 }
                 case WARM_UP -> execute(new WarmUpCommand(), rest);
                 default -> {
-                    if (!group(first).isEmpty()) {
+                    if (commands.find(first).isEmpty() && !commands.below(first).isEmpty()) {
                         yield helpForGroup(first, List.of(rest));
                     }
-                    Command command = command(first);
+                    Command command = commands.find(first).orElseThrow(() -> unknown(first));
                     asked = "millrace " + first;
                     yield execute(command, rest);
                 }
@@ -113,7 +111,7 @@ public final class Millrace {
     private int execute(Command command, String... arguments) throws Exception {
         CommandLine line = parse(command, arguments);
         if (line.hasOption("help")) {
-            new Help(out).print(command);
+            new Help(out).print(command.name(), commands);
             return 0;
         }
         if (line.hasOption("version")) {
@@ -123,18 +121,9 @@ public final class Millrace {
         return command.execute(new Invocation(line, out, err));
     }
 
-    /** Returns the commands whose name has two words and starts with this one. */
-    private List<Command> group(String word) {
-        return commands.stream()
-                .filter(command -> command.name().startsWith(word + " "))
-                .toList();
-    }
-
     private int helpForGroup(String word, List<String> arguments) throws UsageException {
         if (!arguments.contains("--help") && !arguments.contains("-h")) {
-            String names = group(word).stream()
-                    .map(command -> command.name().substring(word.length() + 1))
-                    .collect(Collectors.joining(", "));
+            String names = String.join(", ", commands.wordsAfter(word));
             throw new UsageException(
                     word + " lacks its command: expected " + names.replaceFirst(", ([^,]*)$", " or $1"));
         }
@@ -144,25 +133,17 @@ public final class Millrace {
 
     private void help(String... names) throws UsageException {
         if (names.length == 0) {
-            new Help(out).printOverview(commands);
-        } else if (!group(names[0]).isEmpty()) {
-            new Help(out).printOverview(group(names[0]));
+            new Help(out).printOverview(Commands.tasks());
+        } else if (commands.names().contains(names[0])) {
+            new Help(out).print(names[0], commands);
         } else {
-            new Help(out).print(command(names[0]));
+            throw unknown(names[0]);
         }
     }
 
-    private Command command(String name) throws UsageException {
-        for (Command command : commands) {
-            if (command.name().equals(name)) {
-                return command;
-            }
-        }
-        List<String> names = commands.stream()
-                .map(Command::name)
-                .flatMap(known -> Stream.of(known, known.split(" ", 2)[0]))
-                .toList();
-        throw new UsageException((name.startsWith("-") ? "no option " : "no command ") + name + meant("", name, names));
+    private UsageException unknown(String name) {
+        return new UsageException(
+                (name.startsWith("-") ? "no option " : "no command ") + name + meant("", name, commands.names()));
     }
 
     private static CommandLine parse(Command command, String... arguments) throws UsageException {
