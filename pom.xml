@@ -51,6 +51,7 @@
     <avro.version>1.12.2</avro.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
     <!-- Not 2.5.250 to 2.5.252: a killed process loses commits that were written into a gap of the file, as the file's header
          names the chunk before the last one. DatabaseTest shows it. -->
@@ -339,6 +340,23 @@
         <groupId>commons-cli</groupId>
         <artifactId>commons-cli</artifactId>
         <version>${commons-cli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+        <version>${prometheus.version}</version>
+        <exclusions>
+          <!-- For exemplars, which no series has. -->
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-tracer-initializer</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -20,6 +20,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ class ConnectService {
     private @Nullable String schemaRegistryUrl;
     private @Nullable Plugins sharedPlugins;
     private boolean held;
-    private boolean started;
+    private volatile boolean started;
     private volatile boolean stopped;
 
     @Inject
@@ -157,6 +158,11 @@ class ConnectService {
             throw new IllegalStateException("This process has no Connect worker");
         }
         return worker;
+    }
+
+    /** Returns the worker if it runs. Never starts it, and never waits. */
+    Optional<ConnectWorker> running() {
+        return started && !stopped ? Optional.ofNullable(worker) : Optional.empty();
     }
 
     /** Returns the running worker. The first caller starts it and waits. */
