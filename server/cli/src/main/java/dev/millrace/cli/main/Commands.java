@@ -94,7 +94,8 @@ final class Commands {
                         new ClusterStopCommand(),
                         new ClusterRebalanceCommand(),
                         new ClusterRemoveCommand()),
-                Task.of("Set up", "add connectors and drivers", new PluginInstallCommand(), new PluginListCommand()));
+                Task.of("Set up", "add connectors and drivers", new PluginInstallCommand(), new PluginListCommand()),
+                Task.of("Set up", "complete words in a shell", new CompletionCommand()));
     }
 
     static CommandTree tree() {
