@@ -31,6 +31,7 @@ final class Committer {
     private final TaskSlots tasks;
     private final LocalTables tables;
     private final RepartitionPurge purge;
+    private final ThreadObserver observer;
     private final Runnable onProgress;
     private final long intervalMs;
     private final long flushMsMax;
@@ -41,6 +42,7 @@ final class Committer {
     private volatile long requestsServed;
 
     private boolean flushing;
+    private long startedAtMs;
     private long committedAtMs;
 
     Committer(
@@ -49,6 +51,7 @@ final class Committer {
             Admin admin,
             TaskSlots tasks,
             LocalTables tables,
+            ThreadObserver observer,
             Runnable onProgress) {
         this.engine = engine;
         this.clock = engine.clock;
@@ -59,6 +62,7 @@ final class Committer {
                 engine.topics.repartitionTopics(),
                 engine.settings.purgeIntervalMs(),
                 records -> admin.deleteRecords(records).all());
+        this.observer = observer;
         this.onProgress = onProgress;
         this.intervalMs = intervalMs(engine);
         this.flushMsMax = engine.clients.maxPollIntervalMs() / 2;
@@ -98,6 +102,7 @@ final class Committer {
 
     /** Commits and writes all checkpoints, before tasks close. */
     void commitBeforeClosing(ProducerSession open) {
+        startedAtMs = clock.nowMs();
         commit(open);
         tables.onCommit(open.delivered, true);
     }
@@ -113,6 +118,9 @@ final class Committer {
                 || tasks.commitRequested();
         if (!requested && untilDueMs() > 0) {
             return;
+        }
+        if (!flushing) {
+            startedAtMs = nowMs;
         }
         if (!flushing && !engine.paused.getAsBoolean()) {
             tasks.onWatermarks(engine.input);
@@ -196,6 +204,7 @@ final class Committer {
         }
         onProgress.run();
         engine.counters().commits.increment();
+        observer.onCommit(clock.nowMs() - startedAtMs);
     }
 
     /**

@@ -15,6 +15,11 @@ public interface FrontEnd extends AutoCloseable {
     @FunctionalInterface
     interface TaskFactory {
         StreamTask create(TaskSetup setup);
+
+        /** Returns the observer of the factory's thread; the same at each call. */
+        default ThreadObserver observer() {
+            return ThreadObserver.NONE;
+        }
     }
 
     TopicLayout topics();

@@ -84,6 +84,7 @@ public final class StreamThread implements Runnable {
     private final TaskScheduler scheduler;
     private final LocalRouting routing;
     private final LagGauge lag;
+    private final ThreadObserver observer;
     private final long pollIntervalMsMax;
     private final TransactionTimeout transactionTimeout;
     private final Backoff backoff = new Backoff();
@@ -120,10 +121,12 @@ public final class StreamThread implements Runnable {
                 engine.settings.applicationId() + "-topic-check-" + number,
                 () -> new TopicSetup(engine, admin, () -> false).recheck(),
                 () -> consumer.enforceRebalance("created a repartition topic"));
-        this.tasks = new TaskSlots(engine, number, consumer, offsetReset, changelogs, tables);
+        FrontEnd.TaskFactory factory = engine.frontEnd.taskFactory(engine.processId, number);
+        this.observer = factory.observer();
+        this.tasks = new TaskSlots(engine, factory, consumer, offsetReset, changelogs, tables);
         this.lag = new LagGauge(engine, tasks);
         this.clock = engine.clock;
-        this.committer = new Committer(engine, consumer, admin, tasks, tables, backoff::reset);
+        this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, backoff::reset);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
         this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
@@ -211,6 +214,7 @@ public final class StreamThread implements Runnable {
         try {
             polledAtMs = clock.nowMs();
             lag.start(polledAtMs);
+            observer.onStart(this);
             subscribe();
             while (closing.getCount() > 0) {
                 runOnce();
@@ -325,6 +329,7 @@ public final class StreamThread implements Runnable {
         tasks.resumeDrained();
         ConsumerRecords<byte[], byte[]> polled = ConsumerRecords.empty();
         waitsForRecords = changelogs.idle() && scheduler.isIdle();
+        long startMs = clock.nowMs();
         try {
             polled = consumer.poll(Duration.ofMillis(waitMs));
         } catch (InvalidOffsetException e) {
@@ -333,6 +338,7 @@ public final class StreamThread implements Runnable {
             waitsForRecords = false;
         }
         polledAtMs = clock.nowMs();
+        observer.onPoll(polled.count(), polledAtMs - startMs);
         RuntimeException failed = failedInRebalance;
         if (failed != null) {
             failedInRebalance = null;
@@ -344,7 +350,9 @@ public final class StreamThread implements Runnable {
     private void restore() throws InterruptedException {
         if (!changelogs.idle()) {
             long waitMs = tasks.running().isEmpty() ? engine.settings.pollMs() : 0;
+            long startMs = clock.nowMs();
             tasks.restored(changelogs.step(Duration.ofMillis(waitMs)));
+            observer.onRestore(clock.nowMs() - startMs);
         }
     }
 
@@ -386,6 +394,7 @@ public final class StreamThread implements Runnable {
     private void closeClients() {
         topics.close();
         tasks.close();
+        closeQuietly("metrics", observer::onEnd);
         endSession(ProducerSession::close);
         closeQuietly("restore consumer", changelogs);
         CloseOptions options = engine.clients.mainConsumerClosing(leavesForGood);

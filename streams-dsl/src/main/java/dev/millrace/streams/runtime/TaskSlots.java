@@ -52,7 +52,7 @@ final class TaskSlots {
 
     TaskSlots(
             Engine engine,
-            int thread,
+            FrontEnd.TaskFactory factory,
             Consumer<byte[], byte[]> consumer,
             OffsetReset offsetReset,
             ChangelogReader changelogs,
@@ -63,7 +63,7 @@ final class TaskSlots {
         this.offsetReset = offsetReset;
         this.changelogs = changelogs;
         this.exchange = new LocalExchange(engine.localRoutes);
-        this.factory = engine.frontEnd.taskFactory(engine.processId, thread);
+        this.factory = factory;
     }
 
     int size() {

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KafkaStreams.State;
@@ -33,8 +39,11 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.StateQueryRequest;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
+import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class MillraceStreamsTest extends ApplicationFixture {
@@ -71,6 +80,93 @@ class MillraceStreamsTest extends ApplicationFixture {
             streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
         }
         assertThat(cluster.read(out, 3)).containsExactly("a=1", "a=2", "a=3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INFO", "DEBUG"})
+    void has_the_metrics_of_Kafka_Streams(String level) {
+        config.putAll(Map.of("metrics.recording.level", level, "client.id", "c"));
+        cluster.send(in, "a=x", "b=yy", "a=x");
+        Consumer<StreamsBuilder> job = builder -> builder.<String, String>stream(in)
+                .groupByKey()
+                .count(Materialized.as(Stores.inMemoryKeyValueStore("counts")))
+                .toStream()
+                .mapValues(count -> count.toString())
+                .to(out);
+        var names = new ArrayList<Set<String>>();
+        var totals = new ArrayList<Map<String, Object>>();
+
+        for (String runtime : List.of("kafka", "millrace")) {
+            config.put("application.id", id + runtime);
+            KafkaStreams streams = runtime.equals("kafka") ? new KafkaStreams(topology(job), config) : create(job);
+            streams.start();
+            until(() -> sum(streams, "records-produced-total") == 3 && streams.state() == State.RUNNING);
+            names.add(streamMetrics(streams).keySet());
+            totals.add(streamMetrics(streams).entrySet().stream()
+                    .filter(metric -> metric.getKey().matches("stream-topic-metrics .*|.* task-created-total .*"))
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, metric -> metric.getValue().metricValue())));
+            streams.close();
+        }
+
+        names.get(0).removeIf(name -> name.matches(".* (checkpoint-ratio|enforced-processing-\\w+) .*"));
+        assertThat(Utils.diff(TreeSet::new, names.get(0), names.get(1)))
+                .as("missing")
+                .isEmpty();
+        assertThat(Utils.diff(TreeSet::new, names.get(1), names.get(0)))
+                .as("surplus")
+                .isEmpty();
+        assertThat(totals.get(1)).isEqualTo(totals.get(0));
+    }
+
+    @Test
+    void measures_its_work_and_removes_the_metrics_of_a_thread_that_ends() {
+        long startMs = System.currentTimeMillis();
+        config.put("metrics.recording.level", "DEBUG");
+        cluster.send(in, "a=", "a=", "a=");
+        KafkaStreams first = start(this::count);
+        cluster.read(out, 3);
+        first.close();
+        first.cleanUp();
+        cluster.send(in, "a=", "a=");
+
+        KafkaStreams streams = start(this::count);
+
+        until(() -> sum(streams, "records-produced-total") == 2 && sum(streams, "commit-total") > 0);
+        assertThat(sum(streams, "restore-total")).isEqualTo(3);
+        assertThat(sum(streams, "restore-remaining-records-total")).isZero();
+        assertThat(List.of(
+                        "restore-records-rate", "poll-total", "poll-ratio", "process-ratio", "blocked-time-ns-total"))
+                .allSatisfy(name -> assertThat(sum(streams, name)).as(name).isPositive());
+        assertThat(sum(streams, "record-e2e-latency-avg") / 2)
+                .isPositive()
+                .isBetween(sum(streams, "record-e2e-latency-min") / 2, (double) System.currentTimeMillis() - startMs);
+
+        streams.removeStreamThread();
+
+        assertThat(streamMetrics(streams).keySet()).allMatch(name -> name.startsWith("stream-metrics "));
+    }
+
+    /** Returns the metrics of the library by group, name and tags. */
+    private static Map<String, Metric> streamMetrics(KafkaStreams streams) {
+        var metrics = new TreeMap<String, Metric>();
+        streams.metrics().forEach((name, metric) -> {
+            var tags = new TreeMap<>(name.tags());
+            tags.replace("process-id", "any");
+            tags.replace("application-id", "any");
+            if (name.group().startsWith("stream-")) {
+                metrics.put(name.group() + " " + name.name() + " " + tags, metric);
+            }
+        });
+        return metrics;
+    }
+
+    private static double sum(KafkaStreams streams, String name) {
+        return streamMetrics(streams).values().stream()
+                .filter(metric -> metric.metricName().name().equals(name))
+                .mapToDouble(metric -> (Double) metric.metricValue())
+                .filter(value -> !Double.isNaN(value))
+                .sum();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package dev.millrace.streams.kafka;
 
 import dev.millrace.streams.StreamsApplication;
+import dev.millrace.streams.kafka.metrics.ThreadSensors;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.StreamThread;
-import dev.millrace.streams.runtime.ThreadStatus;
 import java.lang.invoke.MethodHandle;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,14 +88,14 @@ final class InstanceMetadata {
 
     private ThreadMetadata thread(StreamThread thread) {
         Clients clients = application.engine().orElseThrow().clients();
-        ThreadStatus status = thread.status();
+
         Set<TaskMetadata> tasks =
                 thread.assignedTasks().stream().map(LiveTaskMetadata::new).collect(Collectors.toSet());
-        String waiting = status.joined() ? "PARTITIONS_ASSIGNED" : "STARTING";
+
         int number = thread.number();
         return new ThreadMetadataImpl(
                 StreamThread.name(frontEnd.settings, number),
-                status.allRunning() ? "RUNNING" : waiting,
+                ThreadSensors.stateOf(thread.status()).name(),
                 clients.clientId(number + "-consumer"),
                 clients.clientId(number + "-restore-consumer"),
                 clients.clientId(number + "-producer"),

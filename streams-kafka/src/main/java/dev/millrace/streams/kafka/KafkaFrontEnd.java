@@ -3,6 +3,7 @@ package dev.millrace.streams.kafka;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.disk.LocalState;
 import dev.millrace.streams.disk.StateDirectory;
+import dev.millrace.streams.kafka.metrics.ThreadSensors;
 import dev.millrace.streams.kafka.node.NodeEnvironment;
 import dev.millrace.streams.kafka.node.NodeGraph;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
@@ -11,10 +12,14 @@ import dev.millrace.streams.kafka.release.QueryIsolation;
 import dev.millrace.streams.kafka.release.ReleaseAdapter;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.runtime.ClientSupplier;
+import dev.millrace.streams.runtime.Clients;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.FrontEnd;
 import dev.millrace.streams.runtime.GlobalState;
+import dev.millrace.streams.runtime.StreamThread;
+import dev.millrace.streams.runtime.ThreadObserver;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -24,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.Metric;
@@ -52,10 +58,15 @@ final class KafkaFrontEnd implements FrontEnd {
     /** Completes when the global stores are loaded or the application has ended, or with the reason why they can't be loaded. */
     final CompletableFuture<Optional<Throwable>> opened = new CompletableFuture<>();
 
+    /** Receives the process id when the topics are ready, before any thread starts. */
+    Consumer<String> onStart = processId -> {};
+
     private final SuppliedClients clients;
     private final Time time;
     private final Metrics registry;
     private final StreamsMetricsImpl metrics;
+
+    private volatile @Nullable Clients clientIds;
 
     KafkaFrontEnd(Topology given, StreamsConfig config, KafkaClientSupplier supplier, Time time) {
         this.topology = new KafkaTopology(given, config);
@@ -107,12 +118,34 @@ final class KafkaFrontEnd implements FrontEnd {
     public TaskFactory taskFactory(String processId, int thread) {
         NodeEnvironment environment = environment(
                 task -> scratch(processId).resolve("thread-" + thread).resolve(task.toString()));
-        return setup -> new StreamTask(
-                setup, NodeGraph.open(environment, topology.build(setup.id().subTopology()), setup));
+        Clients ids = Objects.requireNonNull(clientIds);
+        var sensors = new ThreadSensors(
+                metrics,
+                StreamThread.name(settings, thread),
+                processId,
+                time,
+                () -> clients.metricsOfThread(ids, thread));
+        return new TaskFactory() {
+            @Override
+            public StreamTask create(TaskSetup setup) {
+                NodeGraph graph =
+                        NodeGraph.open(environment, topology.build(setup.id().subTopology()), setup);
+                var task = new StreamTask(setup, graph);
+                sensors.add(task, graph.activity());
+                return task;
+            }
+
+            @Override
+            public ThreadObserver observer() {
+                return sensors;
+            }
+        };
     }
 
     @Override
     public @Nullable GlobalState globalState(Engine engine) {
+        clientIds = engine.clients();
+        onStart.accept(engine.processId());
         if (!topology.builder().hasGlobalStores()) {
             return null;
         }

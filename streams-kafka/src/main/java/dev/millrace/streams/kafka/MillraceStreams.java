@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.kafka.metrics.ClientGauges;
 import dev.millrace.streams.kafka.node.Failures;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.release.KafkaRelease;
@@ -110,11 +111,11 @@ public final class MillraceStreams extends KafkaStreams {
         this.lifecycle = new Lifecycle(application, ClientMetrics.failedStreamThreadSensor(frontEnd.streamsMetrics()));
         this.queries = new LocalQueries(application, frontEnd.topology.builder(), frontEnd.queryIsolation);
         this.metadata = new InstanceMetadata(application, frontEnd);
-        ClientMetrics.addApplicationIdMetric(frontEnd.streamsMetrics(), frontEnd.settings.applicationId());
-        ClientMetrics.addStateMetric(frontEnd.streamsMetrics(), (config, nowMs) -> state().name());
-        ClientMetrics.addNumAliveStreamThreadMetric(
-                frontEnd.streamsMetrics(),
-                (config, nowMs) -> application.threads().size());
+        var gauges = new ClientGauges(frontEnd.streamsMetrics(), frontEnd.settings.applicationId(), this::state);
+        gauges.register(
+                () -> frontEnd.topology.builder().describe().toString(),
+                () -> application.threads().size());
+        frontEnd.onStart = gauges::onStart;
     }
 
     // Each constructor checks the release first: with another one, Kafka's classes and ours fail to link.

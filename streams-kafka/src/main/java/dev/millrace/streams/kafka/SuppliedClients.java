@@ -1,6 +1,7 @@
 package dev.millrace.streams.kafka;
 
 import dev.millrace.streams.runtime.ClientSupplier;
+import dev.millrace.streams.runtime.Clients;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,6 +68,13 @@ final class SuppliedClients implements ClientSupplier {
 
     void addMetricsTo(Map<MetricName, Metric> all) {
         metrics.values().forEach(client -> all.putAll(client.get()));
+    }
+
+    /** Returns the metrics of a thread's consumers and producer. */
+    Stream<? extends Metric> metricsOfThread(Clients ids, int thread) {
+        return Stream.of("-consumer", "-restore-consumer", "-producer")
+                .map(client -> metrics.getOrDefault(ids.clientId(thread + client), Map::of))
+                .flatMap(client -> client.get().values().stream());
     }
 
     private <C> C observed(

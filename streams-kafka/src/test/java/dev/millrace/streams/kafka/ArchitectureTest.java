@@ -14,7 +14,14 @@ class ArchitectureTest {
 
     /** A package may use those after it, never those before it. */
     private static final String[] ORDER = {
-        ROOT + ".test", ROOT, ROOT + ".node", ROOT + ".lowering", ROOT + ".store", ROOT + ".release", ROOT + ".plan"
+        ROOT + ".test",
+        ROOT,
+        ROOT + ".node",
+        ROOT + ".metrics",
+        ROOT + ".lowering",
+        ROOT + ".store",
+        ROOT + ".release",
+        ROOT + ".plan"
     };
 
     private static final JavaClasses MAIN = new ClassFileImporter()

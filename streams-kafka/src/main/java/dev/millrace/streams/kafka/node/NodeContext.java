@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka.node;
 
+import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.operator.Punctuations;
 import dev.millrace.streams.operator.Punctuations.Schedule;
 import dev.millrace.streams.process.TaskSetup;
@@ -45,6 +46,7 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
     final Sensor dropped;
     final Sensor lateness;
     final NodeOutput output;
+    final TaskActivity activity;
     long streamTimeMs = ConsumerRecord.NO_TIMESTAMP;
     boolean commitRequested;
 
@@ -59,6 +61,7 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
             ProcessingExceptionHandler punctuationHandler) {
         super(id, environment.topology().config(), environment.metrics(), environment.cache());
         this.stores = stores;
+        this.activity = stores.activity;
         this.punctuationHandler = punctuationHandler;
         this.dropped = TaskMetrics.droppedRecordsSensor(Thread.currentThread().getName(), id.toString(), metrics());
         this.lateness = TaskMetrics.recordLatenessSensor(Thread.currentThread().getName(), id.toString(), metrics());
@@ -119,6 +122,9 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
                     found = true;
                     currentNode = child;
                     child.process(record);
+                    if (child.isTerminalNode()) {
+                        activity.latencies(child.name()).add(currentSystemTimeMs() - record.timestamp());
+                    }
                 }
             }
             if (!found) {

@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka.node;
 
+import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.state.RestorableStore;
@@ -65,6 +66,10 @@ public final class NodeGraph implements TaskGraph {
         return context;
     }
 
+    public TaskActivity activity() {
+        return stores.activity;
+    }
+
     /** Returns the stores that this graph owns, by name. Any thread. */
     public Map<String, StateStore> stores() {
         return stores.all();
@@ -75,7 +80,7 @@ public final class NodeGraph implements TaskGraph {
         SourceNode<?, ?> node = nodes.source(environment.topology().topics().sourceName(topic));
         return node == null
                 ? null
-                : new NodeSource(node, context, config, () -> context.onStreamTime.runDue(context.streamTimeMs));
+                : new NodeSource(node, topic, context, config, () -> context.onStreamTime.runDue(context.streamTimeMs));
     }
 
     @Override
@@ -104,6 +109,7 @@ public final class NodeGraph implements TaskGraph {
 
     @Override
     public void beforeStep() {
+        stores.activity.beforeStep();
         context.setSystemTimeMs(environment.clock().millis());
         context.onWallClock.runDue(context.currentSystemTimeMs());
     }
@@ -115,6 +121,7 @@ public final class NodeGraph implements TaskGraph {
         } catch (RuntimeException e) {
             throw Failures.toEngine(e, context.taskId(), "writing its aggregates");
         }
+        stores.activity.afterStep();
     }
 
     @Override
@@ -148,6 +155,7 @@ public final class NodeGraph implements TaskGraph {
         started.clear();
         context.setCurrentNode(null);
         Utils.closeQuietly(stores::close, "stores of task " + context.taskId());
+        stores.activity.onClose();
         environment.metrics().removeAllTaskLevelSensors(thread, context.taskId().toString());
     }
 }

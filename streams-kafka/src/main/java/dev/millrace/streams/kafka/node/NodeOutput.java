@@ -103,6 +103,9 @@ final class NodeOutput implements RecordCollector {
             respond(handler.handleSerializationError(context.errorContext(node), record, e, part), topic, e);
             return;
         }
+        if (node != null) {
+            context.activity.produced(node, topic).add(length(keyBytes), length(valueBytes), headers);
+        }
         // Stores send without a node. No handler may drop a record of a changelog.
         if (handlesRefusals && node != null) {
             sendRefusable(
@@ -186,6 +189,10 @@ final class NodeOutput implements RecordCollector {
         } catch (DeliveryException e) {
             throw Failures.throughNodes(e);
         }
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     private long orNow(@Nullable Long timestampMs) {

@@ -15,12 +15,14 @@ record NodePunctuation(
     @Override
     public void accept(long timeMs) {
         context.enter(node, timeMs);
+        long startNs = System.nanoTime();
         try {
             punctuateWithHandler(timeMs);
         } catch (RuntimeException e) {
             throw Failures.toEngine(e, context.taskId(), "punctuating " + node.name());
         } finally {
             context.setCurrentNode(null);
+            context.activity.onPunctuated(System.nanoTime() - startNs);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.millrace.streams.kafka.node;
 
+import dev.millrace.streams.kafka.metrics.Latencies;
+import dev.millrace.streams.kafka.metrics.Traffic;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.process.TaskGraph;
 import java.util.Objects;
@@ -27,6 +29,8 @@ final class NodeSource implements TaskGraph.Source {
     private final TimestampExtractor extractor;
     private final DeserializationExceptionHandler handler;
     private final Runnable afterRecord;
+    private final Traffic traffic;
+    private final Latencies latencies;
 
     private record Deserializers(Deserializer<?> keys, Deserializer<?> values) {}
 
@@ -37,12 +41,19 @@ final class NodeSource implements TaskGraph.Source {
     private @Nullable Object value;
 
     @SuppressWarnings("unchecked")
-    NodeSource(SourceNode<?, ?> node, NodeContext context, TopologyConfig.TaskConfig config, Runnable afterRecord) {
+    NodeSource(
+            SourceNode<?, ?> node,
+            String topic,
+            NodeContext context,
+            TopologyConfig.TaskConfig config,
+            Runnable afterRecord) {
         this.node = (SourceNode<Object, Object>) node;
         this.context = context;
         this.extractor = Objects.requireNonNullElse(node.timestampExtractor(), config.timestampExtractor);
         this.handler = config.deserializationExceptionHandler;
         this.afterRecord = afterRecord;
+        this.traffic = context.activity.consumed(node.name(), topic);
+        this.latencies = context.activity.latencies(node.name());
     }
 
     @Override
@@ -99,6 +110,9 @@ final class NodeSource implements TaskGraph.Source {
     @Override
     public void process(ConsumerRecord<byte[], byte[]> record, long timestampMs) {
         var input = new Record<>(key, value, timestampMs, record.headers());
+        context.activity.onRecord();
+        traffic.add(record.serializedKeySize(), record.serializedValueSize(), record.headers());
+        latencies.add(context.currentSystemTimeMs() - timestampMs);
         context.streamTimeMs = Math.max(context.streamTimeMs, timestampMs);
         context.lateness.record((double) (context.streamTimeMs - timestampMs), context.currentSystemTimeMs());
         context.setRecordContext(new ProcessorRecordContext(

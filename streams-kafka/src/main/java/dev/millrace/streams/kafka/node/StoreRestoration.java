@@ -1,5 +1,6 @@
 package dev.millrace.streams.kafka.node;
 
+import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.state.RestorableStore;
 import java.lang.invoke.MethodHandle;
@@ -24,8 +25,11 @@ final class StoreRestoration implements RestorableStore {
     private final TopicPartition changelog;
     private final StateStore store;
     private final StateRestoreCallback callback;
+    private final TaskActivity activity;
     private final @Nullable StateRestoreListener listener;
     private long restored;
+    private long remaining;
+    private long endOffset;
     private boolean underWay;
 
     StoreRestoration(
@@ -33,17 +37,21 @@ final class StoreRestoration implements RestorableStore {
             String topic,
             StateStore store,
             StateRestoreCallback callback,
+            TaskActivity activity,
             @Nullable StateRestoreListener listener) {
         this.task = task;
         this.changelog = new TopicPartition(topic, task.partition());
         this.store = store;
         this.callback = JoinBufferRestore.whereNeeded(store, callback);
+        this.activity = activity;
         this.listener = listener;
     }
 
     @Override
     public void onRestoreStart(long startOffset, long endOffset) {
         underWay = true;
+        this.endOffset = endOffset;
+        setRemaining(endOffset - startOffset);
         if (listener != null) {
             listener.onRestoreStart(changelog, store.name(), startOffset, endOffset);
         }
@@ -58,11 +66,18 @@ final class StoreRestoration implements RestorableStore {
         } catch (RuntimeException e) {
             throw Failures.toEngine(e, task, "restoring store " + store.name() + " from " + changelog);
         }
+        long lastOffset = records.get(records.size() - 1).offset();
         restored += records.size();
+        activity.onRestored(records.size());
+        setRemaining(endOffset - lastOffset - 1);
         if (listener != null) {
-            listener.onBatchRestored(
-                    changelog, store.name(), records.get(records.size() - 1).offset(), records.size());
+            listener.onBatchRestored(changelog, store.name(), lastOffset, records.size());
         }
+    }
+
+    private void setRemaining(long offsets) {
+        activity.addRestoreRemaining(offsets - remaining);
+        remaining = offsets;
     }
 
     /** Called when the task closes. */
@@ -75,6 +90,7 @@ final class StoreRestoration implements RestorableStore {
     @Override
     public void onRestoreEnd() {
         underWay = false;
+        setRemaining(0);
         if (listener != null) {
             listener.onRestoreEnd(changelog, store.name(), restored);
         }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.kafka.node;
 
 import dev.millrace.streams.kafka.lowering.NativeSteps;
+import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.store.StoreReplacement;
 import dev.millrace.streams.state.RestorableStore;
@@ -46,6 +47,7 @@ final class TaskStores implements StateManager {
             StateStore.class);
 
     final NativeSteps nativeSteps;
+    final TaskActivity activity;
 
     private final TaskId task;
     private final RecordCaches caches;
@@ -61,6 +63,7 @@ final class TaskStores implements StateManager {
 
     TaskStores(TaskId task, NodeEnvironment environment, ProcessorTopology nodes, boolean ownsGlobalStores) {
         this.task = task;
+        this.activity = new TaskActivity(task, nodes);
         this.caches = new RecordCaches(task, environment.cache());
         this.nativeSteps = new NativeSteps(nodes, environment.topology().config());
         this.environment = environment;
@@ -119,7 +122,8 @@ final class TaskStores implements StateManager {
     public void registerStore(StateStore store, StateRestoreCallback callback, CommitCallback onCheckpoint) {
         String topic = changelogFor(store.name());
         if (topic != null) {
-            changelogs.put(topic, new StoreRestoration(task, topic, store, callback, environment.restoreListener()));
+            changelogs.put(
+                    topic, new StoreRestoration(task, topic, store, callback, activity, environment.restoreListener()));
         }
     }
 
