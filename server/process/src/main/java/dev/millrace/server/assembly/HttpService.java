@@ -4,13 +4,16 @@ import static java.util.Objects.requireNonNullElseGet;
 
 import dev.millrace.connect.rest.ConnectResources;
 import dev.millrace.server.config.AllowedHosts;
+import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.http.ConsoleRoutes;
 import dev.millrace.server.http.HttpServer;
 import dev.millrace.server.http.RegistryRoutes;
 import dev.millrace.server.http.RestRoutes;
+import dev.millrace.server.http.Route;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -26,7 +29,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
-/** Serves HTTP if the process has a role that needs it: the worker's REST API, and the schema registry. */
+/** Serves HTTP if the process has a role that needs it: the worker's REST API, the schema registry and the console. */
 @Singleton
 class HttpService {
 
@@ -34,6 +37,7 @@ class HttpService {
     private final RegistrySettings schemas;
     private final BrokerService broker;
     private final ConnectService connect;
+    private final ConsoleService console;
     private final String listeners;
     /** Holds back the registry's requests until the broker has started. */
     private final CompletableFuture<String> bootstrapServers = new CompletableFuture<>();
@@ -53,6 +57,7 @@ class HttpService {
         this.schemas = RegistrySettings.of(settings);
         this.broker = broker;
         this.connect = connect;
+        this.console = new ConsoleService(settings, broker, connect);
         this.listeners = listeners;
     }
 
@@ -62,15 +67,23 @@ class HttpService {
         }
         registry = new RegistryRoutes(schemas, this::registryClientSettings);
         HttpListener listener = HttpListener.parse(listeners);
-        AllowedHosts hosts = AllowedHosts.of(settings, listener);
-        rest = settings.has(Role.CONNECT) ? new RestRoutes() : null;
-        HttpServer http = rest == null
-                ? HttpServer.bind(listener, hosts, registry)
-                : HttpServer.bind(listener, hosts, rest, registry);
+        List<Route> routes = new ArrayList<>(console.routes());
+        if (settings.has(Role.CONNECT)) {
+            rest = new RestRoutes();
+            routes.add(registry.route());
+            routes.addAll(rest.routes());
+        } else {
+            routes.add(registry.routeWithRoot());
+            routes.add(Route.withoutWorker());
+        }
+        HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), routes);
         servers.add(http);
         HttpListener further = schemas.listener();
         if (further != null) {
-            servers.add(HttpServer.bind(further, AllowedHosts.of(settings, further), registry));
+            servers.add(HttpServer.bind(
+                    further,
+                    AllowedHosts.of(settings, further),
+                    List.of(registry.routeWithRoot(), Route.withoutWorker())));
         }
         connect.onBound(
                 HttpListener.parse(http.address()), requireNonNullElseGet(schemas.foreignUrl(), http::localUrl));
@@ -86,15 +99,27 @@ class HttpService {
         if (registry != null) {
             bootstrapServers.complete(broker.bootstrapServers());
         }
+        Set<Object> resources = new HashSet<>();
         if (rest != null) {
-            Set<Object> resources = new HashSet<>(ConnectResources.of(connect.unstarted()));
+            resources.addAll(ConnectResources.of(connect.unstarted()));
             resources.add(new StartOnFirstRequest(connect));
-            rest.serve(resources);
+            rest.serve(() -> resources);
         }
+        console.serve(resources, schemaRegistryUrl().orElse(null));
     }
 
     Optional<String> address() {
         return servers.stream().findFirst().map(HttpServer::address);
+    }
+
+    /** A listener on one address of the network has no loopback clients. */
+    Optional<String> consoleAddress() {
+        ConsoleAccess access = ConsoleAccess.of(settings);
+        return servers.stream()
+                .findFirst()
+                .filter(http ->
+                        access == ConsoleAccess.OPEN || (access == ConsoleAccess.LOOPBACK && http.servesLoopback()))
+                .map(http -> http.localUrl() + ConsoleRoutes.PATH);
     }
 
     Optional<String> schemasAddress() {
@@ -110,6 +135,7 @@ class HttpService {
         if (rest != null) {
             rest.close();
         }
+        console.close();
     }
 
     void stop(@Observes @Priority(Stopping.HTTP) Stopping stopping) {

@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
+import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
@@ -118,6 +119,7 @@ public final class MillraceServer implements AutoCloseable {
         }
         HttpListener.parse(settings.httpListeners());
         RegistrySettings.of(settings);
+        ConsoleAccess.of(settings);
     }
 
     /** Returns the settings of the Connect worker of such a server. */
@@ -149,6 +151,11 @@ public final class MillraceServer implements AutoCloseable {
     /** Returns {@code http://host:port}; empty when no role needs HTTP. */
     public Optional<String> httpAddress() {
         return container.select(HttpService.class).get().address();
+    }
+
+    /** Returns the address of the console for a browser on this machine; empty when the process serves none. */
+    public Optional<String> consoleAddress() {
+        return container.select(HttpService.class).get().consoleAddress();
     }
 
     /** Returns {@code http://host:port} of {@value ServerConfig#SCHEMAS_LISTENERS}; empty without that setting. */

@@ -25,6 +25,9 @@ public final class ServerConfig {
     /** Further host names by which HTTP clients, and web pages of which, may call this process. */
     public static final String HTTP_ALLOWED_HOSTS = "http.allowed.hosts";
 
+    /** The clients that the console answers. */
+    public static final String CONSOLE_ACCESS = "console.access";
+
     /** Kafka's own key, with the additional roles {@code connect} and {@code schemas}. */
     public static final String PROCESS_ROLES = "process.roles";
 
@@ -71,6 +74,13 @@ public final class ServerConfig {
                     "Further host names by which clients may call the REST API, and whose web pages may use it;"
                             + " `*` for all.")
             .define(
+                    CONSOLE_ACCESS,
+                    ConfigDef.Type.STRING,
+                    "loopback",
+                    ConfigDef.Importance.MEDIUM,
+                    "Clients of the console, which has no login: `loopback` for this machine, `open` for all that reach"
+                            + " `http.listeners`, or `off`.")
+            .define(
                     SCHEMA_REGISTRY_URL,
                     ConfigDef.Type.STRING,
                     null,
@@ -94,6 +104,7 @@ public final class ServerConfig {
     private static final Set<String> NOT_OF_THE_BROKER = Set.of(
             HTTP_LISTENERS,
             HTTP_ALLOWED_HOSTS,
+            CONSOLE_ACCESS,
             BOOTSTRAP_SERVERS,
             SCHEMA_REGISTRY_URL,
             SCHEMAS_TOPIC,

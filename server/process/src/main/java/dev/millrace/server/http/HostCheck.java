@@ -4,11 +4,14 @@ import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.ServerConfig;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 
 /** Refuses requests that a foreign web page makes a browser send. */
 final class HostCheck implements HttpHandler {
+
+    static final String FETCH_SITE = "Sec-Fetch-Site";
 
     private final AllowedHosts allowed;
     private final HttpHandler next;
@@ -34,8 +37,20 @@ final class HostCheck implements HttpHandler {
                     StatusCodes.FORBIDDEN,
                     "Web pages of " + origin + " may not call this server: to allow it, add the host name to "
                             + ServerConfig.HTTP_ALLOWED_HOSTS);
+        } else if (origin == null && isEmbeddedElsewhere(exchange.getRequestHeaders()) && !allowed.allowsAnyOrigin()) {
+            Refusal.send(
+                    exchange,
+                    StatusCodes.FORBIDDEN,
+                    "Web pages of other sites may not embed this server's answers: open the address in a tab");
         } else {
             next.handleRequest(exchange);
         }
+    }
+
+    /** A request for an image, a script or a frame has no Origin. A link that the user follows stays allowed. */
+    private static boolean isEmbeddedElsewhere(HeaderMap headers) {
+        String site = headers.getFirst(FETCH_SITE);
+        return ("cross-site".equals(site) || "same-site".equals(site))
+                && !"document".equals(headers.getFirst("Sec-Fetch-Dest"));
     }
 }

@@ -3,17 +3,14 @@ package dev.millrace.server.http;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
-import dev.millrace.server.config.ServerConfig;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
 import io.undertow.server.HttpHandler;
-import io.undertow.server.handlers.RequestLimit;
-import io.undertow.server.handlers.RequestLimitingHandler;
-import io.undertow.util.StatusCodes;
 import java.net.BindException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import org.xnio.Options;
 
 /** Serves routes on one listener, within the limits for clients. Thread-safe. */
@@ -21,16 +18,7 @@ public final class HttpServer implements AutoCloseable {
 
     private static final int IO_THREADS = 1;
 
-    /** Reserved for {@value #HEALTH}, which matters most while other requests hang. */
-    private static final int HEALTH_THREADS = 2;
-
-    /** Reserved for the registry, which the worker calls while it handles a REST request. */
-    private static final int REGISTRY_THREADS = 16;
-
-    /** All tasks of a cluster may ask for their schemas at once. */
-    private static final int REGISTRY_WAITING_MAX = 1024;
-
-    private static final String HEALTH = "/health";
+    private static final int IDLE_THREADS = 2;
     private static final int BUFFER_BYTES = 16 << 10;
 
     /** Undertow hangs up beyond this size, by default 2 MiB. {@link WholeRequest} refuses a body long before. */
@@ -45,61 +33,34 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Serves the REST API and the registry.
+     * Serves the routes.
      *
+     * @param routes a request goes to the first that takes it; the last one takes all
      * @throws UserError when the address is in use
      */
-    public static HttpServer bind(
-            HttpListener listener, AllowedHosts allowedHosts, RestRoutes rest, RegistryRoutes registry) {
-        return bind(listener, allowedHosts, rest, registry, HttpLimits.DEFAULT);
+    public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, List<Route> routes) {
+        return bind(listener, allowedHosts, routes, HttpLimits.DEFAULT);
     }
 
-    static HttpServer bind(
-            HttpListener listener,
-            AllowedHosts allowedHosts,
-            RestRoutes rest,
-            RegistryRoutes registry,
-            HttpLimits limits) {
-        HttpHandler health = rest.handler();
-        HttpHandler schemas = limited(REGISTRY_THREADS, REGISTRY_WAITING_MAX, registry.handler());
-        HttpHandler others = limited(limits.runningMax(), limits.waitingMax(), rest.handler());
-        return start(listener, allowedHosts, limits, exchange -> {
-            String path = exchange.getRequestPath();
-            HttpHandler route = RegistryRoutes.includes(path) ? schemas : others;
-            (path.equals(HEALTH) ? health : route).handleRequest(exchange);
-        });
-    }
-
-    /**
-     * Serves the registry alone.
-     *
-     * @throws UserError when the address is in use
-     */
-    public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, RegistryRoutes registry) {
-        HttpHandler schemas = limited(REGISTRY_THREADS, REGISTRY_WAITING_MAX, registry.handler());
-        HttpHandler others = Refusal.always(
-                StatusCodes.NOT_FOUND,
-                "This address has only the schema registry, such as /subjects: for connectors, add connect to "
-                        + ServerConfig.PROCESS_ROLES + " and call " + ServerConfig.HTTP_LISTENERS);
-        return start(listener, allowedHosts, HttpLimits.DEFAULT, exchange -> {
-            String path = exchange.getRequestPath();
-            (path.equals("/") || RegistryRoutes.includes(path) ? schemas : others).handleRequest(exchange);
-        });
-    }
-
-    private static HttpServer start(
-            HttpListener listener, AllowedHosts allowedHosts, HttpLimits limits, HttpHandler routes) {
+    static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits) {
+        HttpHandler router = exchange -> routes.stream()
+                .filter(route -> route.takes(exchange))
+                .findFirst()
+                .orElseThrow()
+                .handler()
+                .handleRequest(exchange);
         Undertow undertow = Undertow.builder()
                 .addHttpListener(listener.port(), listener.host())
                 .setIoThreads(IO_THREADS)
-                .setWorkerThreads(limits.runningMax() + REGISTRY_THREADS + HEALTH_THREADS)
-                .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, HEALTH_THREADS)
+                .setWorkerThreads(
+                        IDLE_THREADS + routes.stream().mapToInt(Route::threads).sum())
+                .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, IDLE_THREADS)
                 .setBufferSize(BUFFER_BYTES)
                 .setServerOption(UndertowOptions.MAX_ENTITY_SIZE, DISCARDED_BYTES_MAX)
                 .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.WRITE_TIMEOUT, limits.silenceMs())
-                .setHandler(new HostCheck(allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, routes)))
+                .setHandler(new HostCheck(allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, router)))
                 .build();
         try {
             undertow.start();
@@ -115,14 +76,6 @@ public final class HttpServer implements AutoCloseable {
         return new HttpServer(undertow, listener.host());
     }
 
-    private static HttpHandler limited(int runningMax, int waitingMax, HttpHandler next) {
-        var limit = new RequestLimit(runningMax, waitingMax);
-        limit.setFailureHandler(Refusal.always(
-                StatusCodes.SERVICE_UNAVAILABLE,
-                runningMax + " requests are being processed and " + waitingMax + " more wait: try again later"));
-        return new RequestLimitingHandler(limit, next);
-    }
-
     /** Returns {@code http://host:port} with the actual port. */
     public String address() {
         return "http://" + host + ":" + bound().getPort();
@@ -134,6 +87,12 @@ public final class HttpServer implements AutoCloseable {
         InetAddress callable = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
         String literal = callable.getHostAddress();
         return "http://" + (callable instanceof Inet6Address ? "[" + literal + "]" : literal) + ":" + bound().getPort();
+    }
+
+    /** Returns whether clients can connect through the loopback interface. */
+    public boolean servesLoopback() {
+        InetAddress bound = bound().getAddress();
+        return bound.isAnyLocalAddress() || bound.isLoopbackAddress();
     }
 
     private InetSocketAddress bound() {

@@ -18,6 +18,12 @@ public final class RegistryRoutes implements AutoCloseable {
     private static final Pattern PATH =
             Pattern.compile("/+(subjects|schemas|compatibility|config|mode|contexts|associations)(/|$)");
 
+    /** The worker calls the registry while it handles a REST request. */
+    private static final int THREADS = 16;
+
+    /** All tasks of a cluster may ask for their schemas at once. */
+    private static final int WAITING_MAX = 1024;
+
     private final RegistrySettings settings;
     private final Supplier<Map<String, Object>> clientSettings;
     private final HttpHandler handler = new DeployOnFirstRequest(this::open);
@@ -34,12 +40,18 @@ public final class RegistryRoutes implements AutoCloseable {
         this.clientSettings = clientSettings;
     }
 
-    static boolean includes(String path) {
-        return PATH.matcher(path).lookingAt();
+    /** Returns the route beside the REST API. */
+    public Route route() {
+        return Route.limited(RegistryRoutes::includes, THREADS, WAITING_MAX, handler);
     }
 
-    HttpHandler handler() {
-        return handler;
+    /** Returns the route for a listener without the REST API, where the registry also answers {@code /}. */
+    public Route routeWithRoot() {
+        return Route.limited(path -> path.equals("/") || includes(path), THREADS, WAITING_MAX, handler);
+    }
+
+    private static boolean includes(String path) {
+        return PATH.matcher(path).lookingAt();
     }
 
     private synchronized HttpHandler open() {

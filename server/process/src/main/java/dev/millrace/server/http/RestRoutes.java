@@ -1,65 +1,53 @@
 package dev.millrace.server.http;
 
 import io.undertow.server.HttpHandler;
-import io.undertow.servlet.Servlets;
-import io.undertow.servlet.api.DeploymentInfo;
-import io.undertow.servlet.api.DeploymentManager;
 import io.undertow.util.StatusCodes;
-import jakarta.servlet.ServletException;
-import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jboss.resteasy.core.ResteasyDeploymentImpl;
-import org.jboss.resteasy.plugins.server.servlet.HttpServlet30Dispatcher;
-import org.jboss.resteasy.plugins.server.servlet.ResteasyContextParameters;
-import org.jboss.resteasy.spi.ResteasyDeployment;
+import java.util.function.Supplier;
 
-/** Owns the JAX-RS resources. Requests wait until {@link #serve} adds them, and the first one deploys them. Thread-safe. */
+/** Owns JAX-RS resources. Requests wait until {@link #serve} adds them, and the first one deploys them. Thread-safe. */
 public final class RestRoutes implements AutoCloseable {
 
-    private final CompletableFuture<Set<Object>> resources = new CompletableFuture<>();
-    private volatile HttpHandler current = new DeployOnFirstRequest(() -> deploy(resources.join()));
+    /** Reserved for {@code /health}, which matters most while other requests hang. */
+    private static final int HEALTH_THREADS = 2;
+
+    private final CompletableFuture<Supplier<Set<Object>>> resources = new CompletableFuture<>();
+    private volatile HttpHandler current;
+
+    /** Creates the routes of Connect's REST API. */
+    public RestRoutes() {
+        this("millrace");
+    }
+
+    RestRoutes(String name) {
+        current = new DeployOnFirstRequest(
+                () -> Resteasy.deploy(name, resources.join().get()));
+    }
 
     /**
      * Starts to answer requests.
      *
-     * @param served instances of JAX-RS resource and provider classes
+     * @param served returns instances of JAX-RS resource and provider classes; called by the first request
      */
-    public void serve(Set<Object> served) {
+    public void serve(Supplier<Set<Object>> served) {
         resources.complete(served);
+    }
+
+    /** Returns the routes, the last of which takes every request. */
+    public List<Route> routes() {
+        return routes(HttpLimits.DEFAULT);
+    }
+
+    List<Route> routes(HttpLimits limits) {
+        return List.of(
+                new Route(Route.path("/health"::equals), HEALTH_THREADS, handler()),
+                Route.limited(path -> true, limits.runningMax(), limits.waitingMax(), handler()));
     }
 
     HttpHandler handler() {
         return exchange -> current.handleRequest(exchange);
-    }
-
-    private static HttpHandler deploy(Set<Object> resources) {
-        ResteasyDeployment deployment = new ResteasyDeploymentImpl();
-        List<Object> served = resources.stream()
-                .filter(resource -> resource.getClass().isAnnotationPresent(Path.class))
-                .toList();
-        deployment.setResources(served);
-        deployment.setProviders(resources.stream()
-                .filter(resource -> !served.contains(resource))
-                .toList());
-        DeploymentInfo info = Servlets.deployment()
-                .setClassLoader(RestRoutes.class.getClassLoader())
-                .setContextPath("/")
-                .setDeploymentName("millrace")
-                .addServletContextAttribute(ResteasyDeployment.class.getName(), deployment)
-                .addServlet(Servlets.servlet("rest", HttpServlet30Dispatcher.class)
-                        .setAsyncSupported(true)
-                        .setLoadOnStartup(1)
-                        .addInitParam(ResteasyContextParameters.RESTEASY_SERVLET_MAPPING_PREFIX, "/")
-                        .addMapping("/*"));
-        DeploymentManager manager = Servlets.newContainer().addDeployment(info);
-        manager.deploy();
-        try {
-            return manager.start();
-        } catch (ServletException e) {
-            throw new IllegalStateException("The REST resources could not be deployed", e);
-        }
     }
 
     /** Refuses further requests. */

@@ -1,2 +1,2 @@
-/** Serves HTTP with Undertow: the REST API through RESTEasy, and the schema registry. */
+/** Serves HTTP with Undertow: the REST API through RESTEasy, the schema registry, and the console. */
 package dev.millrace.server.http;

@@ -70,11 +70,13 @@ class HttpServerTest {
     private HttpServer start(HttpLimits limits) {
         var listener = new HttpListener("127.0.0.1", 0);
         var rest = new RestRoutes();
-        rest.serve(Set.of(new Resource(begun, finish)));
+        rest.serve(() -> Set.of(new Resource(begun, finish)));
         var registry =
                 new RegistryRoutes(new RegistrySettings("http://ada:secret@theirs:8081", "_schemas", null), Map::of);
+        List<Route> routes = new ArrayList<>(List.of(registry.route()));
+        routes.addAll(rest.routes(limits));
         return HttpServer.bind(
-                listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), rest, registry, limits);
+                listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), routes, limits);
     }
 
     private void restart(HttpLimits limits) {

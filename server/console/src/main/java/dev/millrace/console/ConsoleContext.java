@@ -1,0 +1,143 @@
+package dev.millrace.console;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the console's routes their access to the cluster, and closes their clients at the stop. Any thread. */
+public final class ConsoleContext implements AutoCloseable {
+
+    /** Short, so that a page can report missing brokers while the user still looks at it. */
+    private static final int ADMIN_TIMEOUT_MS = 10_000;
+
+    private final Function<Set<String>, Map<String, Object>> clientSettings;
+    private final @Nullable String schemaRegistryUrl;
+    private final @Nullable Supplier<ConnectWorker> worker;
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private @Nullable Admin admin;
+    private boolean closed;
+
+    /**
+     * Creates the context.
+     *
+     * @param clientSettings returns the cluster's address and security settings, for a client with these setting names
+     * @param schemaRegistryUrl null when the node has no registry
+     * @param worker starts the worker if necessary; null when the node has none
+     */
+    public ConsoleContext(
+            Function<Set<String>, Map<String, Object>> clientSettings,
+            @Nullable String schemaRegistryUrl,
+            @Nullable Supplier<ConnectWorker> worker) {
+        this.clientSettings = clientSettings;
+        this.schemaRegistryUrl = schemaRegistryUrl;
+        this.worker = worker;
+    }
+
+    /** Returns the shared client. Callers must not close it. */
+    public synchronized Admin admin() {
+        if (admin == null) {
+            Map<String, Object> settings = settings(AdminClientConfig.configNames());
+            settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "millrace-console");
+            settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
+            settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
+            Admin created = Admin.create(settings);
+            closeAtStop(() -> created.close(Duration.ZERO));
+            admin = created;
+        }
+        return admin;
+    }
+
+    /** Returns a modifiable copy of the settings for a consumer without a group, which creates no topics. */
+    public Map<String, Object> consumerSettings() {
+        Map<String, Object> settings = settings(ConsumerConfig.configNames());
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        return settings;
+    }
+
+    /** Returns a modifiable copy of the settings for a producer. */
+    public Map<String, Object> producerSettings() {
+        return settings(ProducerConfig.configNames());
+    }
+
+    private Map<String, Object> settings(Set<String> names) {
+        Map<String, Object> settings = new HashMap<>(clientSettings.apply(names));
+        settings.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
+        return settings;
+    }
+
+    /** Returns the brokers' addresses, separated by commas. */
+    public String bootstrapServers() {
+        return String.valueOf(
+                settings(AdminClientConfig.configNames()).get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG));
+    }
+
+    /** Returns one URL, or several with commas; empty when the node has no registry. They may contain a password. */
+    public Optional<String> schemaRegistryUrl() {
+        return Optional.ofNullable(schemaRegistryUrl);
+    }
+
+    public boolean hasWorker() {
+        return worker != null;
+    }
+
+    /**
+     * Returns the running worker. The first caller starts it and waits.
+     *
+     * @throws RequestRefusedException when the node has no worker
+     */
+    public ConnectWorker worker() {
+        if (worker == null) {
+            throw RequestRefusedException.notFound(
+                    "This node has no Connect worker: open the console of a node with connect in process.roles");
+        }
+        return worker.get();
+    }
+
+    /**
+     * Has the resource closed at the stop, before those that were added earlier.
+     *
+     * @throws RequestRefusedException after the stop; the resource is closed then
+     */
+    public synchronized <T extends AutoCloseable> T closeAtStop(T resource) {
+        if (closed) {
+            close(resource);
+            throw new RequestRefusedException(503, "This server is stopping: try again later");
+        }
+        opened.push(resource);
+        return resource;
+    }
+
+    /** Closes without the lock, since a resource may wait for a thread that asks for a client. */
+    @Override
+    public void close() {
+        AutoCloseable[] resources;
+        synchronized (this) {
+            closed = true;
+            resources = opened.toArray(AutoCloseable[]::new);
+            opened.clear();
+        }
+        for (AutoCloseable resource : resources) {
+            close(resource);
+        }
+    }
+
+    private static void close(AutoCloseable resource) {
+        Utils.closeQuietly(resource, "a client of the console"); // Logs a failure.
+    }
+}

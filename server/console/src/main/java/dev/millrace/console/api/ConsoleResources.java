@@ -1,0 +1,21 @@
+package dev.millrace.console.api;
+
+import dev.millrace.connect.rest.JsonErrorMapper;
+import dev.millrace.console.ConsoleContext;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** Lists the console's JAX-RS resources. */
+public final class ConsoleResources {
+
+    private ConsoleResources() {}
+
+    /** Returns the resources and the mappers of errors, to be registered as singletons. No constructor calls the cluster. */
+    public static Set<Object> of(ConsoleContext context) {
+        Set<Object> resources = new LinkedHashSet<>();
+        resources.add(new ClusterErrorMapper());
+        resources.add(new JsonErrorMapper());
+        resources.add(new AboutResource(context));
+        return resources;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.millrace.server.assembly;
+
+import dev.millrace.connect.rest.ExtensionComponents;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.api.ConsoleResources;
+import dev.millrace.server.config.ConsoleAccess;
+import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.http.ConsoleRoutes;
+import dev.millrace.server.http.Route;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the console to the other parts of the process, at the console's first request. It is no bean, because Weld would
+ * load the classes of its fields. Thread-safe.
+ */
+final class ConsoleService implements AutoCloseable {
+
+    private final ServerConfig settings;
+    private final BrokerService broker;
+    private final ConnectService connect;
+    private final ConsoleRoutes routes;
+    private @Nullable ConsoleContext context;
+    private boolean closed;
+
+    ConsoleService(ServerConfig settings, BrokerService broker, ConnectService connect) {
+        this.settings = settings;
+        this.broker = broker;
+        this.connect = connect;
+        this.routes = new ConsoleRoutes(ConsoleAccess.of(settings));
+    }
+
+    List<Route> routes() {
+        return routes.routes();
+    }
+
+    /**
+     * Starts to answer requests.
+     *
+     * @param restApi the resources of Connect's REST API, whose extensions guard the console too
+     * @param registryUrl null when the process has no schema registry
+     */
+    void serve(Set<Object> restApi, @Nullable String registryUrl) {
+        routes.serve(() -> {
+            Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
+            for (Object resource : restApi) {
+                if (resource instanceof ExtensionComponents) {
+                    resources.add(resource);
+                    resources.add(new StartOnFirstRequest(connect)); // An extension may ask for the connectors.
+                }
+            }
+            return resources;
+        });
+    }
+
+    private synchronized ConsoleContext open(@Nullable String registryUrl) {
+        if (closed) {
+            throw new IllegalStateException("The console is being stopped");
+        }
+        if (connect.isHere()) {
+            WorkerConfig config = connect.unstarted().settings();
+            Supplier<ConnectWorker> worker = connect::worker;
+            context = new ConsoleContext(config::storageClientSettings, config.schemaRegistryUrl(), worker);
+        } else {
+            WorkerConfig config = ConnectService.workerConfig(settings, broker.bootstrapServers());
+            context = new ConsoleContext(config::storageClientSettings, registryUrl, null);
+        }
+        return context;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        routes.close();
+        if (context != null) {
+            context.close();
+        }
+    }
+}

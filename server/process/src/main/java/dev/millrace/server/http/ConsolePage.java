@@ -1,0 +1,54 @@
+package dev.millrace.server.http;
+
+import dev.millrace.console.web.WebFile;
+import dev.millrace.console.web.WebFiles;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.ETag;
+import io.undertow.util.ETagUtils;
+import io.undertow.util.Headers;
+import io.undertow.util.Methods;
+import io.undertow.util.StatusCodes;
+import java.nio.ByteBuffer;
+
+/** Serves the files of the console's page. Browsers revalidate them at each load, and so never mix two releases. */
+final class ConsolePage implements HttpHandler {
+
+    private final WebFiles files = new WebFiles();
+
+    @Override
+    public void handleRequest(HttpServerExchange exchange) throws Exception {
+        if (exchange.isInIoThread()) {
+            exchange.dispatch(this); // A file may have to be read from its jar.
+            return;
+        }
+        if (!exchange.getRequestMethod().equals(Methods.GET)
+                && !exchange.getRequestMethod().equals(Methods.HEAD)) {
+            exchange.getResponseHeaders().put(Headers.ALLOW, "GET, HEAD");
+            Refusal.send(exchange, StatusCodes.METHOD_NOT_ALLOWED, "The console's files can only be read: use GET");
+            return;
+        }
+        String path = exchange.getRequestPath();
+        if (!path.startsWith(ConsoleRoutes.PATH)) {
+            ConsoleRoutes.redirect(exchange);
+            return;
+        }
+        WebFile file = files.find(path.substring(ConsoleRoutes.PATH.length())).orElse(null);
+        if (file == null) {
+            Refusal.send(exchange, StatusCodes.NOT_FOUND, "The console has no such file: open " + ConsoleRoutes.PATH);
+        } else {
+            send(exchange, file);
+        }
+    }
+
+    private static void send(HttpServerExchange exchange, WebFile file) {
+        var tag = new ETag(false, file.checksum());
+        exchange.getResponseHeaders().put(Headers.CACHE_CONTROL, "no-cache").put(Headers.ETAG, tag.toString());
+        if (ETagUtils.handleIfNoneMatch(exchange, tag, true)) {
+            exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, file.mediaType());
+            exchange.getResponseSender().send(ByteBuffer.wrap(file.content()));
+        } else {
+            exchange.setStatusCode(StatusCodes.NOT_MODIFIED).endExchange();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.millrace.server.http;
+
+import dev.millrace.server.config.ServerConfig;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.server.handlers.RequestLimit;
+import io.undertow.server.handlers.RequestLimitingHandler;
+import io.undertow.util.StatusCodes;
+import java.util.function.Predicate;
+
+/** A kind of request, with its handler and the threads that are reserved for it. No route can hold up another. */
+public final class Route {
+
+    private final Predicate<HttpServerExchange> requests;
+    private final int threads;
+    private final HttpHandler handler;
+
+    Route(Predicate<HttpServerExchange> requests, int threads, HttpHandler handler) {
+        this.requests = requests;
+        this.threads = threads;
+        this.handler = handler;
+    }
+
+    /** Returns a route that processes {@code runningMax} requests at a time, and refuses those beyond its queue. */
+    static Route limited(Predicate<String> paths, int runningMax, int waitingMax, HttpHandler handler) {
+        var limit = new RequestLimit(runningMax, waitingMax);
+        limit.setFailureHandler(Refusal.always(
+                StatusCodes.SERVICE_UNAVAILABLE,
+                runningMax + " requests are being processed and " + waitingMax + " more wait: try again later"));
+        return new Route(path(paths), runningMax, new RequestLimitingHandler(limit, handler));
+    }
+
+    /** Returns the last route of a listener without the REST API. */
+    public static Route withoutWorker() {
+        return new Route(
+                exchange -> true,
+                0,
+                Refusal.always(
+                        StatusCodes.NOT_FOUND,
+                        "This address has only the schema registry, such as /subjects: for connectors, add connect to "
+                                + ServerConfig.PROCESS_ROLES + " and call " + ServerConfig.HTTP_LISTENERS));
+    }
+
+    static Predicate<HttpServerExchange> path(Predicate<String> paths) {
+        return exchange -> paths.test(exchange.getRequestPath());
+    }
+
+    boolean takes(HttpServerExchange exchange) {
+        return requests.test(exchange);
+    }
+
+    int threads() {
+        return threads;
+    }
+
+    HttpHandler handler() {
+        return handler;
+    }
+}
