@@ -33,6 +33,11 @@ public abstract class AbstractJobTask implements Task {
     /** Returns the counters and warnings since the start. Any thread, after {@link #start}. */
     public abstract JobFigures figures();
 
+    /** Returns the failed records that the instance has written to its dead letter topic. Any thread, after {@link #start}. */
+    public long deadLetters() {
+        return 0;
+    }
+
     /** Has the instance commit soon, whatever its interval. Any thread, after {@link #start}. */
     public abstract void requestCommit();
 

@@ -15,6 +15,7 @@ public final class ConnectorLedger {
     private final LongAdder setAside = new LongAdder();
     private final Map<TopicPartition, PartitionLedger> partitions = new ConcurrentHashMap<>();
     private final Warnings warnings = new Warnings();
+    private final LongAdder restarts = new LongAdder();
     private volatile boolean endExpected;
     private volatile @Nullable InputEnd inputEnd;
 
@@ -76,6 +77,15 @@ public final class ConnectorLedger {
         Map<String, Totals> byTopic = new HashMap<>();
         partitions.forEach((partition, ledger) -> byTopic.merge(partition.topic(), ledger.totals(), Totals::plus));
         return byTopic;
+    }
+
+    /** Counts an automatic restart of the connector or of a task. */
+    public void onRestart() {
+        restarts.increment();
+    }
+
+    public long restarts() {
+        return restarts.sum();
     }
 
     public Warnings warnings() {

@@ -21,11 +21,13 @@ import dev.millrace.connect.worker.answer.PluginInfo;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
+import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.Hold;
+import dev.millrace.connect.worker.supervision.LocalMetrics;
 import dev.millrace.connect.worker.supervision.LocalProgress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -467,6 +469,13 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the counters of the connectors and tasks that run on this worker. */
     public WorkerProgress progress() {
         return local().of(worker().storage().plan().image(), this::type);
+    }
+
+    /** Returns the states and counts of the connectors and tasks on this worker, for monitoring. */
+    public WorkerMetrics metrics() {
+        RunningWorker worker = worker();
+        return new LocalMetrics(worker.reconciler(), worker.group())
+                .of(worker.storage().plan().image(), this::type);
     }
 
     /** Returns the instances of a job that have started on this worker and not ended. */

@@ -130,6 +130,11 @@ public final class JobTask extends AbstractJobTask {
     }
 
     @Override
+    public long deadLetters() {
+        return application().metrics().deadLettered();
+    }
+
+    @Override
     public void requestCommit() {
         application().threads().forEach(StreamThread::requestCommit);
     }

@@ -16,6 +16,7 @@ public final class Membership {
     private Set<Work> assigned = Set.of();
     private Set<String> workers = Set.of();
     private int generation;
+    private boolean inRound;
 
     /** The state that the leader knows; null if that is uncertain. */
     private @Nullable Announcement announced;
@@ -44,6 +45,7 @@ public final class Membership {
         // The last grant stays valid during the round, so its work may start at any moment.
         assigned = runnable();
         held.addAll(assigned);
+        inRound = true;
         announced = new Announcement(
                 workerId, token, configTopic, planVersion, planned, generation, assigned, Set.copyOf(held));
         return announced;
@@ -53,6 +55,7 @@ public final class Membership {
         assigned = grant.assigned();
         workers = grant.workers();
         generation = newGeneration;
+        inRound = false;
         // A restarted static member gets its predecessor's grant without a round.
         if (announced != null && announced.token() != grant.token()) {
             announced = null;
@@ -69,6 +72,11 @@ public final class Membership {
     /** Returns whether the plan has changed, or work has stopped that another member may wait for. */
     public synchronized boolean needsRound() {
         return announced == null || !planned.equals(announced.planned()) || !held.containsAll(announced.held());
+    }
+
+    /** Returns whether a round is under way or needed. */
+    public synchronized boolean isRebalancing() {
+        return inRound || needsRound();
     }
 
     /** Returns the ids of all members; empty while this worker is none. */

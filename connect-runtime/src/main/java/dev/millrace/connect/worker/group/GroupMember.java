@@ -203,6 +203,11 @@ public final class GroupMember implements WorkerGroup {
     }
 
     @Override
+    public boolean isRebalancing() {
+        return membership.isRebalancing();
+    }
+
+    @Override
     public boolean isCutOff() {
         return cutOffError().equals(error);
     }

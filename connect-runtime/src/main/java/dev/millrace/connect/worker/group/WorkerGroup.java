@@ -21,6 +21,11 @@ public interface WorkerGroup extends AutoCloseable {
 
     int generation();
 
+    /** Returns whether this worker waits for a round of its group. */
+    default boolean isRebalancing() {
+        return false;
+    }
+
     /** Returns whether this worker has lost its group because the brokers don't answer. The known states are then out of date. */
     boolean isCutOff();
 

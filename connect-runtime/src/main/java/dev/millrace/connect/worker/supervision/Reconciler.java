@@ -145,6 +145,7 @@ public final class Reconciler {
             } else if (run.isRestartDue(nowMs)) {
                 runs.remove(id);
                 restarts.put(id, run.restarts() + 1);
+                ledger(id.connector()).onRestart();
             }
         });
         return restarts;
