@@ -1,0 +1,42 @@
+import { about } from '../lib/about.js';
+import { html, useEffect, useErrorBoundary, useState } from '../lib/preact.js';
+import { match } from '../lib/router.js';
+import { ROUTES } from '../routes.js';
+import { Empty, Failure, Loading } from '../ui/states.js';
+
+const MISSING = {
+  worker: html`
+    <${Empty} icon="connector" title="This node has no Connect worker">
+      Pipelines, connectors and jobs are in the console of a node with <code>connect</code> in <code>process.roles</code>.
+    <//>`,
+  registry: html`
+    <${Empty} icon="schema" title="This node has no schema registry">
+      Schemas are in the console of a node with <code>schemas</code> or <code>connect</code> in <code>process.roles</code>.
+    <//>`,
+};
+
+/** @param {{route: import('../routes.js').Route, names: object | null}} props */
+function Page({ route, names }) {
+  const [{ module, error }, setLoaded] = useState(/** @type {{module?: {default: unknown}, error?: unknown}} */ ({}));
+  const [crash] = useErrorBoundary(reportError);
+  useEffect(() => {
+    route.page().then(loaded => setLoaded({ module: loaded }), failure => {
+      reportError(failure);
+      setLoaded({ error: failure });
+    });
+  }, [route]);
+  // A browser remembers a failed import until the next load.
+  if (error || crash) return html`<${Failure} error=${error ?? crash} retry=${() => location.reload()} />`;
+  return module ? html`<${module.default} ...${names} />` : html`<${Loading} />`;
+}
+
+/**
+ * Loads and draws the page of an address.
+ * @param {{segments: string[]}} props
+ */
+export function Outlet({ segments }) {
+  const route = ROUTES.find(each => match(each.path, segments));
+  if (!route) return html`<${Empty} icon="search" title="There is no such page">Check the address, or choose a page in the navigation.<//>`;
+  if (route.needs && !about[route.needs]) return MISSING[route.needs];
+  return html`<${Page} route=${route} names=${match(route.path, segments)} />`;
+}

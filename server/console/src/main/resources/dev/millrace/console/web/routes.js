@@ -1,0 +1,24 @@
+/**
+ * @typedef {object} Route
+ * @property {string} path segments; one that begins with a colon becomes a property of the page
+ * @property {() => Promise<{default: (props: any) => unknown}>} page
+ * @property {'worker' | 'registry'} [needs] the part of the node without which the page only says so
+ */
+
+/** @type {Route[]} */
+export const ROUTES = [
+];
+
+/**
+ * The navigation. It shows the sections that have a route.
+ * @type {{path: string, label: string, icon: import('./ui/icon.js').IconName}[]}
+ */
+export const SECTIONS = [
+  { path: '', label: 'Pipelines', icon: 'pipeline' },
+  { path: 'connectors', label: 'Connectors', icon: 'connector' },
+  { path: 'jobs', label: 'Jobs', icon: 'job' },
+  { path: 'topics', label: 'Topics', icon: 'topic' },
+  { path: 'groups', label: 'Groups', icon: 'group' },
+  { path: 'schemas', label: 'Schemas', icon: 'schema' },
+  { path: 'nodes', label: 'Nodes', icon: 'node' },
+];

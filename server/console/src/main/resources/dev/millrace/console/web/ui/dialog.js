@@ -1,0 +1,96 @@
+import { messageOf } from '../lib/api.js';
+import { refreshAll } from '../lib/poll.js';
+import { html, useId, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { Button } from './button.js';
+import { Command } from './code.js';
+import { TextField } from './fields.js';
+import { Notice } from './states.js';
+import { toast } from './toast.js';
+
+/** @typedef {import('../lib/preact.js').Children} Children */
+
+/**
+ * A modal box, open while it is drawn. Escape closes it, and the focus returns to its origin.
+ * @param {{title: string, size?: 'wide' | 'side', onClose: () => void, children?: Children}} props side is a panel at the right edge
+ */
+export function Dialog({ title, size, onClose, children }) {
+  const box = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const id = useId();
+  useLayoutEffect(() => {
+    const dialog = box.current;
+    dialog?.showModal();
+    /** @type {HTMLElement | null | undefined} */ (dialog?.querySelector('.input, [data-focus]'))?.focus();
+    return () => dialog?.close();
+  }, []);
+  return html`
+    <dialog ref=${box} class="dialog ${size ?? ''}" aria-labelledby=${id} onClose=${onClose}>
+      <header><h2 id=${id}>${title}</h2><${Button} kind="quiet" icon="close" label="Close" onClick=${onClose} /></header>
+      <div class="dialog-body stack">${children}</div>
+    </dialog>`;
+}
+
+/**
+ * @typedef {object} Action
+ * @property {string} title
+ * @property {string} confirm the button's text, a verb
+ * @property {string} command from command() of lib/command.js
+ * @property {() => Promise<unknown>} run a failure stays in the dialog; success closes it and refreshes the page's polls
+ * @property {string | ((result: any) => string)} [done] the toast
+ * @property {boolean} [danger] for an action that destroys data
+ * @property {string} [typeToConfirm] a name that the user has to type first
+ * @property {boolean} [disabled]
+ * @property {'wide'} [size]
+ * @property {Children} [children] the consequences, and the action's fields
+ */
+
+/**
+ * Asks for an action, shows its command, and runs it.
+ * @param {Action & {onClose: () => void}} props
+ */
+export function ActionDialog({ title, confirm, command, run, done, danger, typeToConfirm, disabled, size, onClose, children }) {
+  const [{ running, error }, setState] = useState({ running: false, error: '' });
+  const [typed, setTyped] = useState('');
+  const blocked = running || disabled || (typeToConfirm !== undefined && typed !== typeToConfirm);
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (blocked) return;
+    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
+    setState({ running: true, error: '' });
+    try {
+      const result = await run();
+      if (done) toast(typeof done === 'string' ? done : done(result));
+      if (form.isConnected) onClose();
+    } catch (failure) {
+      if (form.isConnected) setState({ running: false, error: messageOf(failure) });
+      else toast(messageOf(failure), 'bad');
+    }
+    refreshAll();
+  }
+  return html`
+    <${Dialog} title=${title} size=${size} onClose=${onClose}>
+      <form class="stack" onSubmit=${submit}>
+        ${children && html`<div class="stack">${children}</div>`}
+        ${typeToConfirm !== undefined && html`<${TextField} label="Type the name to confirm" placeholder=${typeToConfirm} value=${typed} onChange=${setTyped} />`}
+        <div><p class="caption">The same on the command line</p><${Command} text=${command} /></div>
+        ${error && html`<${Notice} tone="bad">${error}<//>`}
+        <footer class="row">
+          <${Button} data-focus=${danger ? '' : undefined} onClick=${onClose}>Cancel<//>
+          <${Button} type="submit" data-focus="" kind=${danger ? 'danger' : 'primary'} disabled=${blocked}>
+            ${running && html`<span class="spinner" />`}${confirm}
+          <//>
+        </footer>
+      </form>
+    <//>`;
+}
+
+/**
+ * A button that opens an {@link ActionDialog}.
+ * @param {Action & {label: string, icon?: import('./icon.js').IconName, kind?: 'primary' | 'quiet'}} props
+ */
+export function ActionButton({ label, icon, kind, ...action }) {
+  const [open, setOpen] = useState(false);
+  return html`
+    <${Button} icon=${icon} kind=${kind} onClick=${() => setOpen(true)}>${label}<//>
+    ${open && html`<${ActionDialog} ...${action} onClose=${() => setOpen(false)} />`}`;
+}

@@ -1,0 +1,23 @@
+// All that a page needs, from one module.
+export { about } from '../lib/about.js';
+export { api, ApiError, apiUrl, messageOf, path } from '../lib/api.js';
+export { command, quote } from '../lib/command.js';
+export * as format from '../lib/format.js';
+export { ExactNumber, parseJson, stringifyJson } from '../lib/json.js';
+export { refreshAll, useApi, usePoll } from '../lib/poll.js';
+export * from '../lib/preact.js';
+export { href, navigate, setQuery, useLocation, useQuery } from '../lib/router.js';
+export { loadStyles } from '../lib/styles.js';
+export { Badge, Status } from './badge.js';
+export { Button, CopyButton } from './button.js';
+export { TimeChart } from './chart.js';
+export { Code, Command, JsonView } from './code.js';
+export { ActionButton, ActionDialog, Dialog } from './dialog.js';
+export { Checkbox, Field, SearchBox, Segmented, SelectField, TextField } from './fields.js';
+export { Properties, shown, Sparkline, Tile, Tiles } from './figures.js';
+export { Icon } from './icon.js';
+export { PageHeader, Section, Tabs } from './page.js';
+export { LocalTable, PagedTable } from './paged-table.js';
+export { Empty, Failure, Loaded, Loading, Notice, Progress } from './states.js';
+export { Table } from './table.js';
+export { toast } from './toast.js';

@@ -1,0 +1,64 @@
+import { ApiError, messageOf } from '../lib/api.js';
+import * as format from '../lib/format.js';
+import { html } from '../lib/preact.js';
+import { Button } from './button.js';
+import { Icon } from './icon.js';
+
+/** @typedef {import('../lib/preact.js').Children} Children */
+
+/**
+ * Says that there is nothing to show, and how to change that.
+ * @param {{title: string, icon?: import('./icon.js').IconName, children?: Children}} props
+ */
+export function Empty({ title, icon = 'inbox', children }) {
+  return html`<div class="state empty"><${Icon} name=${icon} /><h2>${title}</h2>${children && html`<div>${children}</div>`}</div>`;
+}
+
+/** @param {{label?: string}} props */
+export function Loading({ label = 'Loading…' }) {
+  return html`<div class="state loading" role="status"><span class="spinner" />${label}</div>`;
+}
+
+/** @param {{error: unknown, retry?: () => void}} props */
+export function Failure({ error, retry }) {
+  const missing = error instanceof ApiError && error.status === 404;
+  return html`
+    <div class="state failure ${missing ? '' : 'bad'}" role="alert">
+      <${Icon} name=${missing ? 'search' : 'warning'} />
+      <h2>${missing ? 'Not found' : 'This could not be loaded'}</h2>
+      <div>${messageOf(error)}</div>
+      ${retry && !missing && html`<${Button} icon="refresh" onClick=${retry}>Try again<//>`}
+    </div>`;
+}
+
+/**
+ * A message within a page.
+ * @param {{tone?: 'info' | 'good' | 'warn' | 'bad', children?: Children}} props
+ */
+export function Notice({ tone = 'info', children }) {
+  const icon = { info: 'info', good: 'check', warn: 'warning', bad: 'warning' }[tone];
+  return html`<div class="notice ${tone}" role=${tone === 'bad' ? 'alert' : 'status'}><${Icon} name=${icon} /><div>${children}</div></div>`;
+}
+
+/**
+ * Draws the data of a poll, or its loading or error state. Stale data stays, below a notice.
+ * @template T
+ * @param {{poll: import('../lib/poll.js').Poll<T>, children: (data: T) => Children}} props
+ */
+export function Loaded({ poll, children }) {
+  if (poll.data === undefined) {
+    return poll.error ? html`<${Failure} error=${poll.error} retry=${poll.refresh} />` : html`<${Loading} />`;
+  }
+  return [
+    poll.error ? html`<${Notice} tone="warn">Last updated ${format.ago(poll.updatedMs)}. ${messageOf(poll.error)}<//>` : null,
+    children(poll.data),
+  ];
+}
+
+/**
+ * A bar for work that takes long.
+ * @param {{share: number, label: string}} props share is between 0 and 1
+ */
+export function Progress({ share, label }) {
+  return html`<progress class="progress" max="1" value=${share} aria-label=${label} />`;
+}

@@ -1,0 +1,34 @@
+import { html, useLayoutEffect, useState } from '../lib/preact.js';
+import { Icon } from './icon.js';
+
+const SHOWN_MS = { good: 5000, bad: 12_000 };
+
+/** @typedef {{text: string, tone: 'good' | 'bad'}} Toast */
+
+/** @type {((toast: Toast) => void) | undefined} */
+let show;
+
+/**
+ * Shows the result of an action for a few seconds.
+ * @param {string} text
+ * @param {'good' | 'bad'} [tone]
+ */
+export function toast(text, tone = 'good') {
+  show?.({ text, tone });
+}
+
+/** Draws the toasts. The frame has the only one. */
+export function Toasts() {
+  const [toasts, setToasts] = useState(/** @type {Toast[]} */ ([]));
+  useLayoutEffect(() => {
+    show = added => {
+      setToasts(all => [...all, added]);
+      setTimeout(() => setToasts(all => all.filter(each => each !== added)), SHOWN_MS[added.tone]);
+    };
+  }, []);
+  return html`
+    <div class="toasts" role="status">
+      ${toasts.map(each => html`
+        <div key=${each} class="toast ${each.tone}"><${Icon} name=${each.tone === 'good' ? 'check' : 'warning'} /><span>${each.text}</span></div>`)}
+    </div>`;
+}
