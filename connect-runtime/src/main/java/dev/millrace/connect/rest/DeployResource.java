@@ -52,6 +52,13 @@ public final class DeployResource {
         }
     }
 
+    /** The body of an edit. */
+    public record Edit(Map<String, String> config, boolean dryRun) {
+        public Edit {
+            config = Map.copyOf(Objects.requireNonNull(config, "config is missing"));
+        }
+    }
+
     /** The body of a rollback. */
     public record Rollback(
             @Nullable Integer revision,
@@ -116,6 +123,13 @@ public final class DeployResource {
     @Path("/connectors/{connector}/history")
     public ConnectorHistory history(@PathParam("connector") String connector) {
         return deployments.history(connector);
+    }
+
+    @POST
+    @Path("/connectors/{connector}/edit")
+    public ApplyReport edit(@PathParam("connector") String connector, @Nullable Edit body) {
+        Edit edit = required(body);
+        return deployments.edit(connector, edit.config(), edit.dryRun());
     }
 
     @POST

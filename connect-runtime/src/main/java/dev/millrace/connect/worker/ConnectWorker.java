@@ -316,13 +316,17 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Returns the status with lag, throughput and the history of failures. */
     public StatusDetails statusDetails(String name) {
+        StatusDetails details = measuredDetails(name);
+        return details.lag() == null && details.type().inKafkaConnect() == ConnectorType.SINK
+                ? details.withLag(worker().offsetRequests().committedLag(name, config(name)))
+                : details;
+    }
+
+    /** Like {@link #statusDetails}, without a request to the brokers: a sink has a lag only while all its tasks measure it. */
+    public StatusDetails measuredDetails(String name) {
         ConnectorPlan plan = plan(name);
         StatusDetails details = worker().statuses().details(plan, type(plan.config()));
-        Long measured = details.measuredLag();
-        return details.withLag(
-                measured == null && details.type().inKafkaConnect() == ConnectorType.SINK
-                        ? worker().offsetRequests().committedLag(name, plan.config())
-                        : measured);
+        return details.withLag(details.measuredLag());
     }
 
     public ConnectorStatus.Task status(TaskId id) {
@@ -337,6 +341,10 @@ public final class ConnectWorker implements AutoCloseable {
         return plan.tasks().stream()
                 .map(id -> new TaskInfo(id, plan.taskConfigs().get(id.task())))
                 .toList();
+    }
+
+    public TargetState targetState(String name) {
+        return plan(name).target();
     }
 
     /** Sets the target state. Returns when it is stored; the tasks follow later. */
@@ -386,6 +394,11 @@ public final class ConnectWorker implements AutoCloseable {
     /** Deletes the offsets of a stopped connector (KIP-875). Returns a message about the result. */
     public String resetOffsets(String name) {
         return worker().offsetRequests().reset(name, stopped(name).config());
+    }
+
+    /** Waits until the tasks of a stopped connector have ended, so that its offsets are final. */
+    public void awaitStopped(String name) {
+        stopped(name);
     }
 
     private ConnectorPlan stopped(String name) {

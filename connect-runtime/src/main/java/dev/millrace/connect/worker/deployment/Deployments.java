@@ -16,6 +16,7 @@ import dev.millrace.connect.deploy.history.Revision;
 import dev.millrace.connect.deploy.history.Rollback;
 import dev.millrace.connect.deploy.history.SavedOffsets;
 import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -56,6 +57,32 @@ public final class Deployments {
         Supplier<ApplyReport> rollout = () -> withStore(
                 withHistory, store -> Rollout.apply(cluster(store), withHistory ? request : request.withoutOwner()));
         return request.has(ApplyRequest.Flag.DRY_RUN) ? rollout.get() : inTurn(rollout);
+    }
+
+    /**
+     * Replaces the config of an existing connector, which keeps its owner and its claims. As in {@link ConnectWorker#put},
+     * {@code [hidden]} stands for the stored secret, also within a changed value.
+     */
+    public ApplyReport edit(String name, Map<String, String> config, boolean dryRun) {
+        Function<InventoryStore, ApplyReport> rollout = store -> {
+            Inventory inventory = store.inventory();
+            ConnectorPlan plan = plan(inventory, name);
+            ConfigSecrets secrets = ConfigSecrets.of(worker);
+            var wanted = new ApplyRequest.Wanted(
+                    name,
+                    secrets.revealed(secrets.withStoredValues(config, plan.config())),
+                    plan.target(),
+                    inventory.claims().getOrDefault(name, List.of()));
+            ConnectCluster.Owner owner = inventory.owners().get(name);
+            return Rollout.apply(
+                    cluster(store),
+                    new ApplyRequest(
+                            owner == null ? null : owner.deployment(),
+                            List.of(wanted),
+                            List.of(),
+                            ApplyRequest.Flag.dryRunIf(dryRun)));
+        };
+        return dryRun ? withStore(true, rollout) : change(rollout);
     }
 
     /** Deletes connectors, and all connectors of some deployments. */

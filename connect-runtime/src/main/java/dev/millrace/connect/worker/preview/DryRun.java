@@ -5,7 +5,6 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
-import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
@@ -27,47 +26,21 @@ import org.apache.kafka.connect.source.SourceRecord;
 /** Passes records through the stages of connector configs, without a worker. Writes no record, offset or schema. */
 public final class DryRun implements AutoCloseable {
 
-    private final WorkerConfig worker;
     private final Plugins registry;
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
+    private final Preview preview;
 
     public DryRun(WorkerConfig worker) {
-        this.worker = worker;
         this.registry = Plugins.discover(worker.pluginPath(), worker.pluginDiscovery(), DryRun.class.getClassLoader());
         this.plugins = new ConfiguredPlugins(worker, registry);
         this.secrets = new Secrets(worker, registry);
+        this.preview = new Preview(worker, plugins, secrets);
     }
 
-    /**
-     * Returns the outputs of all stages for a connector's first records; fewer if no more come in time. A sink's connector
-     * is not started.
-     */
+    /** See {@link Preview#records}. */
     public List<List<ObjectNode>> preview(Map<String, String> raw, int count, Duration timeout) {
-        Map<String, String> config = secrets.resolve(raw);
-        Plugin plugin = plugins.connector(config);
-        if (plugin.type() == PluginType.JOB) {
-            throw new ConnectException("A job has no preview: name a source or a sink");
-        }
-        try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
-            if (plugin.type() == PluginType.SOURCE) {
-                Converters converters = plugins.convertersThatRegisterNothing(config);
-                try (Transformations<SourceRecord> chain = plugins.transformations(config)) {
-                    return new SourceSample(plugins, config, count, false)
-                            .take(timeout).records().stream()
-                                    .map(record -> stages(config).ofSource(record, chain, converters))
-                                    .toList();
-                }
-            }
-            Converters converters = plugins.converters(config);
-            try (Transformations<SinkRecord> chain = plugins.transformations(config)) {
-                return SinkSample.take(worker, config, count, timeout).stream()
-                        .map(record -> stages(config).ofSink(record, converters, chain))
-                        .toList();
-            }
-        } catch (RuntimeException | LinkageError e) {
-            throw failure(config, e);
-        }
+        return preview.records(raw, count, timeout);
     }
 
     /** Returns a source's first records; fewer if it has no more, or if no more come in time. */
@@ -99,7 +72,7 @@ public final class DryRun implements AutoCloseable {
                     ? apply(config, input)
                     : apply(config, asConsumed(input));
         } catch (RuntimeException | LinkageError e) {
-            throw failure(raw, e);
+            throw preview.failure(raw, e);
         }
     }
 
@@ -119,18 +92,8 @@ public final class DryRun implements AutoCloseable {
 
     private <R extends ConnectRecord<R>> List<ObjectNode> apply(Map<String, String> config, R record) {
         try (Transformations<R> chain = plugins.transformations(config)) {
-            return stages(config).ofChain(record, chain);
+            return preview.stages(config).ofChain(record, chain);
         }
-    }
-
-    private RecordStages stages(Map<String, String> config) {
-        return new RecordStages(ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS)), secrets::hide);
-    }
-
-    private ConnectException failure(Map<String, String> config, Throwable error) {
-        return new ConnectException(
-                "connector " + config.get(ConnectorDefinition.NAME) + ": " + secrets.hide(RecordStages.reason(error)),
-                error);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.millrace.cli.client;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.console.connectors.Traces;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,21 +29,8 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
 
         /** Returns the first line of the trace and its last cause, unless that repeats it. */
         public String error() {
-            List<String> lines = Objects.requireNonNullElse(trace, "").lines().toList();
-            String first = lines.isEmpty() ? "" : lines.get(0);
-            return plain(first
-                    + lines.stream()
-                            .filter(line -> line.startsWith("Caused by: "))
-                            .reduce((outer, inner) -> inner)
-                            .filter(cause -> !first.contains(cause.replaceFirst("^Caused by: (\\S+: )?", "")))
-                            .map(cause -> " " + cause)
-                            .orElse(""));
+            return Traces.cause(Objects.requireNonNullElse(trace, ""));
         }
-    }
-
-    /** Removes the names of Connect's exceptions, which wrap most errors of connectors. */
-    public static String plain(String error) {
-        return error.replaceAll("org\\.apache\\.kafka\\.connect\\.errors\\.\\w+: ", "");
     }
 
     Status asJob() {

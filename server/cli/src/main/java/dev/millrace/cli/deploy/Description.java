@@ -9,6 +9,7 @@ import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.console.connectors.Traces;
 import dev.millrace.pipeline.job.StateSetting;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ public record Description(
         JsonNode activity = detailsOf(part).path("activity");
         String previous = "";
         for (JsonNode failure : activity.path("failures")) {
-            String error = Status.plain(failure.path("error").asText());
+            String error = Traces.plain(failure.path("error").asText());
             lines.add("failed at " + time(failure.path("at")) + " on "
                     + failure.path("worker_id").asText() + ": " + (error.equals(previous) ? "the same error" : error));
             previous = error;
@@ -138,7 +139,7 @@ public record Description(
         }
         if (activity.path("flow").hasNonNull("last_error")) {
             lines.add("last failed record: "
-                    + Status.plain(activity.path("flow").path("last_error").asText()));
+                    + Traces.plain(activity.path("flow").path("last_error").asText()));
         }
         return lines;
     }

@@ -1,27 +1,39 @@
 package dev.millrace.cli.offsets;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
+import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.PartitionRange;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.console.offsets.OffsetAccess;
+import dev.millrace.console.offsets.OffsetEntry;
+import dev.millrace.console.offsets.OffsetTarget;
+import dev.millrace.console.offsets.Positions;
 import dev.millrace.server.UserError;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The REST calls for the offsets of one connector. */
-public final class OffsetClient {
+public final class OffsetClient implements OffsetAccess {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final int ATTEMPTS_MAX = 30;
     private static final long BACKOFF_MS = 500;
 
     private final RestClient client;
     private final String name;
     private final boolean sink;
+    private final StatusWatch watch;
+    private final Connectors connectors;
+    private List<StatusWatch.Observed> observed = List.of();
 
-    public OffsetClient(RestClient client, String name) {
-        new Connectors(client).require(name);
-        this.client = client;
+    public OffsetClient(StatusWatch watch, String name) {
+        this.watch = watch;
+        this.client = watch.client();
+        this.connectors = new Connectors(client);
+        connectors.require(name);
         this.name = name;
         this.sink = client.get(RestClient.path("connectors", name))
                 .path("type")
@@ -29,7 +41,7 @@ public final class OffsetClient {
                 .equals("sink");
     }
 
-    /** Reads the offsets, and for a sink the offsets of its partitions at a time. */
+    @Override
     public Positions read(@Nullable Long timeMs) {
         List<OffsetEntry> committed = OffsetEntry.in(client.get(RestClient.path("connectors", name, "offsets")), sink);
         return Positions.of(
@@ -43,29 +55,61 @@ public final class OffsetClient {
     }
 
     /** Returns the offsets before a change; for null, before the last one. */
-    public JsonNode saved(@Nullable Integer number) {
-        return client.get(own("history"))
-                .path("offsets")
-                .valueStream()
-                .filter(saved -> number == null || saved.path("number").asInt() == number)
-                .reduce((older, newer) -> newer)
-                .orElseThrow(() -> new UserError("connector " + name + " has no offset change "
-                        + (number == null ? "to undo" : number) + ": millrace history lists them"));
+    public OffsetTarget before(@Nullable Integer change) {
+        return OffsetTarget.saved(name, client.get(own("history")).path("offsets"), change);
     }
 
-    /** Saves offsets in the history, and returns their number. */
-    int save(List<OffsetEntry> offsets) {
+    /** Returns the connector's status after a change; none if the command has not waited for it. */
+    public List<StatusWatch.Observed> observed() {
+        return observed;
+    }
+
+    @Override
+    public TargetState state() {
+        return connectors.summary(name).state();
+    }
+
+    @Override
+    public void stop(TargetState state) throws InterruptedException {
+        if (state != TargetState.STOPPED) {
+            watch.progress()
+                    .accept("stopping " + name + "; if this command is interrupted, use millrace "
+                            + Connectors.verb(state));
+            connectors.setTarget(name, TargetState.STOPPED);
+        }
+        var stopping = new StatusWatch(
+                client, watch.timeout().isZero() ? STOP_TIMEOUT : watch.timeout(), Duration.ZERO, watch.progress());
+        if (!stopping.await(Map.of(name, TargetState.STOPPED)).get(0).reached()) {
+            throw new UserError("the connector has not stopped in time: raise --wait");
+        }
+    }
+
+    @Override
+    public void restore(TargetState state) throws InterruptedException {
+        if (state != TargetState.STOPPED) {
+            connectors.setTarget(name, state);
+        }
+        observed = watch.await(Map.of(name, state));
+    }
+
+    @Override
+    public @Nullable Integer save(List<OffsetEntry> offsets) {
+        if (!client.isMillrace()) {
+            return null;
+        }
         return client.send("POST", own("saved-offsets"), Map.of("offsets", offsets))
                 .path("number")
                 .asInt();
     }
 
-    void forget(int number) {
+    @Override
+    public void forget(int number) {
         client.send("DELETE", own("saved-offsets") + "/" + number, null);
     }
 
-    /** Writes offsets, and returns the worker's message. Tasks may need a moment to end after the status says STOPPED. */
-    String write(List<OffsetEntry> offsets) throws InterruptedException {
+    /** Repeats a refused request, since tasks may need a moment to end after the status says STOPPED. */
+    @Override
+    public String write(List<OffsetEntry> offsets) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.send("PATCH", RestClient.path("connectors", name, "offsets"), Map.of("offsets", offsets))
@@ -80,6 +124,11 @@ public final class OffsetClient {
                 Thread.sleep(BACKOFF_MS);
             }
         }
+    }
+
+    @Override
+    public boolean isAnswer(RuntimeException failure) {
+        return failure instanceof RestException e && e.status() != RestException.NO_ANSWER && e.status() <= 500;
     }
 
     private String own(String route) {

@@ -1,7 +1,10 @@
 package dev.millrace.cli.offsets;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static dev.millrace.console.offsets.OffsetEntry.offsetText;
+import static dev.millrace.console.offsets.OffsetEntry.partitionText;
+
 import dev.millrace.cli.TextTable;
+import dev.millrace.console.offsets.Positions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,8 +20,8 @@ public final class OffsetText {
         positions
                 .rows()
                 .forEach(row -> table.add(List.of(
-                                partition(row.partition()),
-                                offset(row.offset()),
+                                partitionText(row.partition()),
+                                offsetText(row.offset()),
                                 Objects.toString(row.start(), ""),
                                 Objects.toString(row.end(), ""),
                                 Objects.toString(row.lag(), ""))
@@ -33,8 +36,8 @@ public final class OffsetText {
             return List.of("no changes");
         }
         var table = new TextTable(List.of("partition", "from", "to", "effect"));
-        moves.forEach(move ->
-                table.add(List.of(partition(move.partition()), offset(move.from()), offset(move.to()), effect(move))));
+        moves.forEach(move -> table.add(List.of(
+                partitionText(move.partition()), offsetText(move.from()), offsetText(move.to()), move.effect())));
         List<String> lines = new ArrayList<>(table.render().lines().toList());
         List<Long> distances = moves.stream()
                 .map(Positions.Move::distance)
@@ -50,23 +53,5 @@ public final class OffsetText {
                             .sum());
         }
         return lines;
-    }
-
-    private static String effect(Positions.Move move) {
-        Long distance = move.distance();
-        if (distance == null) {
-            return move.to().isNull() ? "starts as a new connector does" : "continues from there";
-        }
-        return distance == 0 ? "none" : (distance < 0 ? "replays " : "skips ") + Math.abs(distance);
-    }
-
-    static String partition(JsonNode partition) {
-        return partition.size() == 2 && partition.has(OffsetEntry.TOPIC)
-                ? partition.path(OffsetEntry.TOPIC).asText() + "-" + partition.path(OffsetEntry.PARTITION)
-                : partition.toString();
-    }
-
-    private static String offset(JsonNode offset) {
-        return offset.isNull() ? "none" : offset.path(OffsetEntry.OFFSET).asText(offset.toString());
     }
 }

@@ -1,2 +1,2 @@
-/** Shows, changes and restores the offsets of a connector over REST. */
+/** Reaches a connector's offsets through a worker's REST API, and prints them. */
 package dev.millrace.cli.offsets;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.assembly.MillraceServer;
@@ -14,6 +15,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -114,6 +116,25 @@ class DeployCommandsTest {
         assertThat(run(0, "describe secret")).contains("door.code: [hidden]");
         run(0, "rollback secret");
         assertThat(server.connectWorker().config("secret")).containsEntry("door.code", "sesame-1");
+    }
+
+    @Test
+    void an_edit_keeps_secrets_and_owner_and_enters_the_history() throws IOException {
+        declare("edited", "STOPPED", "'door.code': 'sesame-1', 'door.url': 'x://door/a?password=sesame-2'");
+        run(0, "apply @ --deployment doors");
+        Map<String, String> config =
+                new HashMap<>(new Connectors(client).config("edited").orElseThrow());
+        config.put("door.url", "x://door/b?password=[hidden]");
+
+        assertThat(client.send("POST", "/deploy/connectors/edited/edit", Map.of("config", config))
+                        .toString())
+                .contains("\"outcome\":\"APPLIED\"")
+                .doesNotContain("sesame");
+
+        assertThat(server.connectWorker().config("edited"))
+                .containsEntry("door.code", "sesame-1")
+                .containsEntry("door.url", "x://door/b?password=sesame-2");
+        assertThat(run(0, "history edited")).contains("update, deployment doors", "+ door.url: x://door/b");
     }
 
     @Test

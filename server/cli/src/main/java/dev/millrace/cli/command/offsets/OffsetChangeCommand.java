@@ -9,19 +9,32 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.command.WaitOptions;
 import dev.millrace.cli.deploy.StatusWatch;
-import dev.millrace.cli.offsets.OffsetChange;
-import dev.millrace.cli.offsets.OffsetTarget;
+import dev.millrace.cli.offsets.OffsetClient;
 import dev.millrace.cli.offsets.OffsetText;
-import dev.millrace.cli.offsets.PartitionChoice;
 import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.console.offsets.OffsetChange;
+import dev.millrace.console.offsets.OffsetEntry;
+import dev.millrace.console.offsets.OffsetTarget;
+import dev.millrace.console.offsets.PartitionChoice;
+import dev.millrace.console.offsets.Positions;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.commons.cli.Options;
-import org.jspecify.annotations.Nullable;
 
 /** The shared part of the commands that change offsets. */
 abstract class OffsetChangeCommand extends RestCommand {
+
+    /** The JSON form: an {@link OffsetChange.Report} with the connector's status after the change. */
+    record Json(
+            boolean applied,
+            List<Positions.Move> moves,
+            List<OffsetEntry> offsets,
+            List<StatusWatch.Observed> connectors,
+            List<String> notes,
+            List<String> errors) {}
+
     @Override
     public final String arguments() {
         return "NAME";
@@ -43,26 +56,34 @@ abstract class OffsetChangeCommand extends RestCommand {
         return new PartitionChoice(invocation.values("topic"), invocation.numbers("partition", 0));
     }
 
-    static Result change(Invocation invocation, RestClient client, OffsetTarget target, @Nullable Long timeMs)
+    static Result change(Invocation invocation, RestClient client, Function<OffsetClient, OffsetTarget> findTarget)
             throws UsageException, InterruptedException {
         String name = invocation.requiredArgument("NAME");
         if (new Connectors(client).isJob(name)) { // The worker would refuse only after the job is stopped.
             throw new UserError(AbstractJobConnector.offsetsRefusal(name));
         }
-        var change = new OffsetChange(name, WaitOptions.watch(invocation, client));
+        var offsets = new OffsetClient(WaitOptions.watch(invocation, client), name);
+        OffsetTarget target = findTarget.apply(offsets);
+        var change = new OffsetChange(name, offsets);
         boolean dryRun = invocation.has("dry-run");
-        OffsetChange.Report report = dryRun ? change.plan(target, timeMs) : change.run(target, timeMs);
+        OffsetChange.Report report = dryRun ? change.plan(target) : change.run(target);
         List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
         lines.addAll(report.notes());
         if (dryRun) {
             lines.add("dry run: nothing is changed");
         }
-        report.connectors().forEach(connector -> lines.addAll(connector.lines()));
+        offsets.observed().forEach(connector -> lines.addAll(connector.lines()));
         report.errors().forEach(error -> lines.add("error: " + error));
         return new Result(
-                report,
+                new Json(
+                        report.applied(),
+                        report.moves(),
+                        report.offsets(),
+                        offsets.observed(),
+                        report.notes(),
+                        report.errors()),
                 lines,
-                report.errors().isEmpty() && report.connectors().stream().allMatch(StatusWatch.Observed::reached)
+                report.errors().isEmpty() && offsets.observed().stream().allMatch(StatusWatch.Observed::reached)
                         ? 0
                         : 1);
     }

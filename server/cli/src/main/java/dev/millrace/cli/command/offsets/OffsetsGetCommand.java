@@ -5,9 +5,10 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.RestCommand;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.command.WaitOptions;
 import dev.millrace.cli.offsets.OffsetClient;
 import dev.millrace.cli.offsets.OffsetText;
-import dev.millrace.cli.offsets.Positions;
+import dev.millrace.console.offsets.Positions;
 import java.util.Map;
 import org.apache.commons.cli.Options;
 
@@ -35,7 +36,8 @@ public final class OffsetsGetCommand extends RestCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
-        Positions positions = new OffsetClient(client, invocation.requiredArgument("NAME")).read(null);
+        Positions positions =
+                new OffsetClient(WaitOptions.watch(invocation, client), invocation.requiredArgument("NAME")).read(null);
         return new Result(Map.of("offsets", positions.rows()), OffsetText.of(positions));
     }
 }

@@ -4,7 +4,7 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.cli.offsets.OffsetTarget;
+import dev.millrace.console.offsets.OffsetTarget;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets reset}: removes a connector's offsets. */
@@ -26,6 +26,7 @@ public final class OffsetsResetCommand extends OffsetChangeCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
-        return change(invocation, client, OffsetTarget.none(choice(invocation)), null);
+        OffsetTarget target = OffsetTarget.none(choice(invocation));
+        return change(invocation, client, connector -> target);
     }
 }

@@ -1,22 +1,16 @@
 package dev.millrace.cli.command.offsets;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.cli.offsets.OffsetTarget;
-import dev.millrace.cli.offsets.PartitionChoice;
-import dev.millrace.connect.deploy.PartitionRange;
+import dev.millrace.console.offsets.OffsetDocument;
+import dev.millrace.console.offsets.OffsetTarget;
+import dev.millrace.console.offsets.PartitionChoice;
+import dev.millrace.console.offsets.RangeTarget;
 import dev.millrace.pipeline.declaration.TextFile;
-import dev.millrace.server.UserError;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
@@ -47,56 +41,27 @@ public final class OffsetsSetCommand extends OffsetChangeCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
+        OffsetTarget target = target(invocation, client);
+        return change(invocation, client, connector -> target);
+    }
+
+    private static OffsetTarget target(Invocation invocation, RestClient client) throws UsageException {
         PartitionChoice choice = choice(invocation);
         Optional<String> file = invocation.value("file");
         if (file.isPresent()) {
             if (!choice.isAll()) {
                 throw new UsageException("--file names its partitions: leave out --topic and --partition");
             }
-            return change(invocation, client, OffsetTarget.listed(read(Path.of(file.get()))), null);
+            return OffsetTarget.listed(OffsetDocument.parse(file.get(), TextFile.read(Path.of(file.get()))));
         }
         String place = invocation
                 .value("to")
                 .orElseThrow(() -> new UsageException("--to or --file is missing: name the new offsets"));
-        if (place.matches("\\d{1,18}")) {
-            return change(invocation, client, OffsetTarget.at(choice, Long.parseLong(place)), null);
+        OffsetTarget target = OffsetTarget.place(choice, place)
+                .orElseThrow(() -> new UsageException("--to " + place + ": expected " + OffsetTarget.PLACES));
+        if (target instanceof RangeTarget) {
+            client.requireMillrace("--to " + place);
         }
-        Long timeMs = place.matches("earliest|latest") ? null : timeMs(place);
-        client.requireMillrace("--to " + place);
-        return change(
-                invocation,
-                client,
-                OffsetTarget.inRange(
-                        choice,
-                        switch (place) {
-                            case "earliest" -> PartitionRange::start;
-                            case "latest" -> PartitionRange::end;
-                            default -> PartitionRange::atTime;
-                        }),
-                timeMs);
-    }
-
-    private static long timeMs(String text) throws UsageException {
-        try {
-            return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException e) {
-            throw new UsageException("--to " + text
-                    + ": expected earliest, latest, an offset, or a time with its zone, such as 2026-01-31T08:00:00Z");
-        }
-    }
-
-    private static JsonNode read(Path file) {
-        try {
-            return new ObjectMapper()
-                    .enable(
-                            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                            DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
-                    .readTree(TextFile.read(file));
-        } catch (JsonProcessingException e) {
-            throw new UserError(
-                    file + (e.getLocation() == null ? "" : ":" + e.getLocation().getLineNr())
-                            + ": not valid JSON: use the form that offsets get --output json prints",
-                    e);
-        }
+        return target;
     }
 }

@@ -5,8 +5,6 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.cli.offsets.OffsetClient;
-import dev.millrace.cli.offsets.OffsetTarget;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets undo}: restores the offsets before a change. */
@@ -30,9 +28,8 @@ public final class OffsetsUndoCommand extends OffsetChangeCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException, InterruptedException {
-        String name = invocation.requiredArgument("NAME");
         Integer number = invocation.number("change", 1).orElse(null);
         client.requireMillrace(name());
-        return change(invocation, client, OffsetTarget.saved(new OffsetClient(client, name).saved(number)), null);
+        return change(invocation, client, connector -> connector.before(number));
     }
 }

@@ -1,7 +1,7 @@
-package dev.millrace.cli.offsets;
+package dev.millrace.console.offsets;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.server.UserError;
+import dev.millrace.connect.worker.RequestRefusedException;
 import java.util.List;
 
 /** Selects partitions of a sink. An empty list selects all. */
@@ -36,7 +36,7 @@ public record PartitionChoice(List<String> topics, List<Integer> partitions) {
                 .filter(partition -> present.ranges() == null || present.range(partition) != null)
                 .toList();
         if (chosen.isEmpty()) {
-            throw new UserError("no partition of the sink is known: "
+            throw RequestRefusedException.badRequest("no partition of the sink is known: "
                     + (present.ranges() == null ? "pass --topic and --partition" : "check that its topics exist"));
         }
         return chosen;
@@ -46,7 +46,8 @@ public record PartitionChoice(List<String> topics, List<Integer> partitions) {
         for (String value : wanted) {
             if (known.stream()
                     .noneMatch(partition -> partition.path(field).asText().equals(value))) {
-                throw new UserError(option + " " + value + " matches no partition of the sink: offsets get lists them");
+                throw RequestRefusedException.badRequest(
+                        option + " " + value + " matches no partition of the sink: offsets get lists them");
             }
         }
         return known.stream()
@@ -57,7 +58,7 @@ public record PartitionChoice(List<String> topics, List<Integer> partitions) {
 
     private static void requireSink(Positions present) {
         if (!present.sink()) {
-            throw new UserError(
+            throw RequestRefusedException.badRequest(
                     "a source defines its own partitions and offsets: edit the result of offsets get --output json and pass it with --file, or reset all");
         }
     }

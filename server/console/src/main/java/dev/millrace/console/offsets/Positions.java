@@ -1,4 +1,4 @@
-package dev.millrace.cli.offsets;
+package dev.millrace.console.offsets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.deploy.PartitionRange;
@@ -38,9 +38,18 @@ public record Positions(
             JsonNode partition,
             JsonNode from,
             JsonNode to,
-            @Nullable Long distance) {}
+            @Nullable Long distance) {
 
-    static Positions of(boolean sink, List<OffsetEntry> committed, @Nullable List<PartitionRange> partitions) {
+        /** Returns the effect in a few words. */
+        public String effect() {
+            if (distance == null) {
+                return to.isNull() ? "starts as a new connector does" : "continues from there";
+            }
+            return distance == 0 ? "none" : (distance < 0 ? "replays " : "skips ") + Math.abs(distance);
+        }
+    }
+
+    public static Positions of(boolean sink, List<OffsetEntry> committed, @Nullable List<PartitionRange> partitions) {
         Map<JsonNode, PartitionRange> ranges = new HashMap<>();
         if (partitions != null) {
             partitions.forEach(range -> ranges.put(OffsetEntry.sinkPartition(range.topic(), range.partition()), range));

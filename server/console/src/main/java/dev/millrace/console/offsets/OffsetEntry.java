@@ -1,9 +1,9 @@
-package dev.millrace.cli.offsets;
+package dev.millrace.console.offsets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.millrace.server.UserError;
+import dev.millrace.connect.worker.RequestRefusedException;
 import java.util.List;
 
 /** A partition with its offset, in the JSON of Kafka Connect (KIP-875). A null node stands for no offset. */
@@ -24,10 +24,23 @@ public record OffsetEntry(JsonNode partition, JsonNode offset) {
         return new OffsetEntry(partition, NullNode.getInstance());
     }
 
+    /** Returns a sink's partition as {@code orders-0}, and a source's as JSON. */
+    public static String partitionText(JsonNode partition) {
+        return partition.size() == 2 && partition.has(TOPIC)
+                ? partition.path(TOPIC).asText() + "-" + partition.path(PARTITION)
+                : partition.toString();
+    }
+
+    /** Returns a sink's offset as a number, and a source's as JSON. */
+    public static String offsetText(JsonNode offset) {
+        return offset.isNull() ? "none" : offset.path(OFFSET).asText(offset.toString());
+    }
+
     /** Reads {@code {"offsets": [...]}}. The numbers of a sink get one type, so that equal values are equal nodes. */
-    static List<OffsetEntry> in(JsonNode document, boolean sink) {
+    public static List<OffsetEntry> in(JsonNode document, boolean sink) {
         if (!document.path("offsets").isArray()) {
-            throw new UserError("the key \"offsets\" is missing: use the form that offsets get --output json prints");
+            throw RequestRefusedException.badRequest(
+                    "the key \"offsets\" is missing: use the form that offsets get --output json prints");
         }
         return document.path("offsets")
                 .valueStream()
@@ -39,7 +52,8 @@ public record OffsetEntry(JsonNode partition, JsonNode offset) {
         JsonNode partition = entry.path("partition");
         JsonNode offset = entry.path("offset");
         if (!(partition.isObject() || partition.isNull()) || !(offset.isObject() || offset.isNull())) {
-            throw new UserError(entry + " is no offset: expected {\"partition\": {...}, \"offset\": {...} or null}");
+            throw RequestRefusedException.badRequest(
+                    entry + " is no offset: expected {\"partition\": {...}, \"offset\": {...} or null}");
         }
         if (!sink) {
             return new OffsetEntry(partition, offset);
@@ -47,8 +61,8 @@ public record OffsetEntry(JsonNode partition, JsonNode offset) {
         if (!partition.path(TOPIC).isTextual()
                 || !partition.path(PARTITION).asText().matches("\\d{1,9}")
                 || !(offset.isNull() || offset.path(OFFSET).asText().matches("\\d{1,18}"))) {
-            throw new UserError(entry + " is no offset of a sink: expected " + TOPIC + ", and whole numbers from 0 for "
-                    + PARTITION + " and " + OFFSET);
+            throw RequestRefusedException.badRequest(entry + " is no offset of a sink: expected " + TOPIC
+                    + ", and whole numbers from 0 for " + PARTITION + " and " + OFFSET);
         }
         return new OffsetEntry(
                 sinkPartition(
