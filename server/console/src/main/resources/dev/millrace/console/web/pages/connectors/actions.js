@@ -1,0 +1,91 @@
+import { ActionDialog, api, Button, Checkbox, command, html, messageOf, path, useState } from '../../ui/index.js';
+import { requireSuccess } from './rollout.js';
+
+/** @typedef {'pause' | 'resume' | 'stop' | 'restart' | 'delete'} Verb */
+/** @typedef {{name: string, state: string}} Part a connector or job, with its target state or else its state, such as PAUSED */
+/**
+ * @typedef {object} Subject
+ * @property {string} name
+ * @property {import('./history.js').Kind} [kind]
+ * @property {string} [state] that of a connector or job
+ * @property {Part[]} [parts] those of a pipeline
+ * @property {string | null} [deployment] the pipeline that owns a connector or job
+ * @property {() => void} [onDeleted]
+ */
+
+/** @type {Record<Verb, {label: string, icon: import('../../ui/icon.js').IconName, done: string, unless: string[], effect: string}>} */
+const VERBS = {
+  resume: { label: 'Resume', icon: 'play', done: 'resumes', unless: [], effect: 'The tasks continue from their last offsets.' },
+  pause: {
+    label: 'Pause', icon: 'pause', done: 'pauses', unless: ['PAUSED', 'STOPPED'],
+    effect: 'The tasks keep their connections, and move no records.',
+  },
+  stop: { label: 'Stop', icon: 'stop', done: 'stops', unless: ['STOPPED'], effect: 'The tasks end. Settings and offsets stay.' },
+  restart: {
+    label: 'Restart', icon: 'refresh', done: 'restarts', unless: ['STOPPED'],
+    effect: 'The tasks start again, and continue from their last commit.',
+  },
+  delete: {
+    label: 'Delete', icon: 'trash', done: 'is deleted', unless: [],
+    effect: 'The tasks end. Offsets and topics stay, and a rollback restores the settings.',
+  },
+};
+
+/** @type {(verb: Verb, part: Part) => boolean} */
+const fits = (verb, { state }) => verb === 'resume' ? VERBS.pause.unless.includes(state) : !VERBS[verb].unless.includes(state);
+
+/**
+ * Sends a request for each part, also after one has failed.
+ * @param {Part[]} parts
+ * @param {(name: string) => Promise<unknown>} send
+ */
+async function forEachPart(parts, send) {
+  /** @type {string[]} */
+  const errors = [];
+  for (const { name } of parts) {
+    try {
+      await send(name);
+    } catch (error) {
+      errors.push(`${name}: ${messageOf(error)}`);
+    }
+  }
+  if (errors.length) throw new Error(errors.join('; '));
+}
+
+/** @param {Subject & {parts: Part[], verb: Verb, onClose: () => void}} props */
+function VerbDialog({ verb, name, kind, parts, deployment, onDeleted, onClose }) {
+  const [onlyFailed, setOnlyFailed] = useState(false);
+  const { label, done, effect } = VERBS[verb];
+  const whole = kind === 'pipeline';
+  async function run() {
+    if (verb === 'delete') {
+      requireSuccess(await api.post('/deploy/delete', { [whole ? 'deployments' : 'connectors']: [name] }));
+      onDeleted?.();
+      return;
+    }
+    await forEachPart(parts, part => verb === 'restart'
+      ? api.post(path`/connectors/${part}/restart`, undefined, { query: { includeTasks: true, onlyFailed } })
+      : api.put(path`/connectors/${part}/${verb}`));
+  }
+  return html`
+    <${ActionDialog} title="${label} ${name}?" confirm=${label} done="${name} ${done}" danger=${verb === 'delete'} run=${run}
+        command=${command(verb, whole ? [] : [name], { deployment: whole && name, 'only-failed': onlyFailed })} onClose=${onClose}>
+      <p>${effect}</p>
+      ${whole && html`<p class="muted">For all parts: ${parts.map(part => part.name).join(', ')}</p>`}
+      ${verb === 'delete' && deployment && html`<p>The next <code>apply</code> of ${deployment} creates it again.</p>`}
+      ${verb === 'restart' && html`<${Checkbox} label="Only the failed tasks" checked=${onlyFailed} onChange=${setOnlyFailed} />`}
+    <//>`;
+}
+
+/**
+ * The buttons that resume, pause, stop, restart and delete a connector, a job or a whole pipeline.
+ * @param {Subject} props
+ */
+export function Actions({ state = '', ...subject }) {
+  const [open, setOpen] = useState(/** @type {Verb | null} */ (null));
+  const parts = subject.parts ?? [{ name: subject.name, state }];
+  const verbs = /** @type {Verb[]} */ (Object.keys(VERBS)).filter(verb => parts.some(part => fits(verb, part)));
+  return html`
+    ${verbs.map(verb => html`<${Button} key=${verb} icon=${VERBS[verb].icon} onClick=${() => setOpen(verb)}>${VERBS[verb].label}<//>`)}
+    ${open && html`<${VerbDialog} ...${subject} parts=${parts} verb=${open} onClose=${() => setOpen(null)} />`}`;
+}
