@@ -1,6 +1,7 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.deployment.Deployments;
 import java.time.InstantSource;
 import java.util.List;
@@ -10,6 +11,9 @@ final class DeployResources {
     private DeployResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of(new DeployResource(new Deployments(worker, InstantSource.system())), new CodeResource(worker));
+        return List.of(
+                new DeployResource(new Deployments(worker, InstantSource.system())),
+                new AnnotationsResource(new Annotations(worker)),
+                new CodeResource(worker));
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.TargetState;
@@ -33,6 +34,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -73,6 +75,7 @@ public final class RunningWorker implements AutoCloseable {
     private final OffsetRequests offsetRequests;
     private final JobState jobState;
     private volatile @Nullable CodeStore code;
+    private volatile @Nullable Supplier<Deployment> localDeployment;
 
     /** The admin clients for the worker's own topics and for connectors. They are one, unless {@code admin.*} is set. */
     private record Admins(Admin storage, Admin connectors) {}
@@ -272,8 +275,18 @@ public final class RunningWorker implements AutoCloseable {
         return group;
     }
 
-    StatusView statuses() {
+    public StatusView statuses() {
         return statuses;
+    }
+
+    /** Names the deployment of this process, which no topic stores. */
+    public void setLocalDeployment(Supplier<Deployment> deployment) {
+        localDeployment = deployment;
+    }
+
+    public @Nullable Deployment localDeployment() {
+        Supplier<Deployment> deployment = localDeployment;
+        return deployment == null ? null : deployment.get();
     }
 
     /** Returns the application ids of the jobs that are stopped, or whose tasks are here without running. Their state stays. */

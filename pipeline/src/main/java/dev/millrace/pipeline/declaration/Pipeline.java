@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectors complete configs by name, as {@code PUT /connectors/{name}/config} takes them
  * @param jobs by name
  * @param errors the handling of failed records
- * @param show the queries to print at the end
+ * @param show the queries to show
  * @param shortForm empty in the pipeline of a plan
  */
 public record Pipeline(
@@ -128,9 +128,10 @@ public record Pipeline(
     public record Errors(boolean tolerated, List<String> deadLetterTopics) {}
 
     /**
-     * A query whose rows are printed at the end.
+     * A query whose rows the console shows, and a run prints at its end.
      *
      * @param intervalMs how often it is also printed during the run; null for never
+     * @param printed false if only the console shows it
      */
     public record View(
             String title,
@@ -138,7 +139,19 @@ public record Pipeline(
             @Nullable String user,
             @Nullable String password,
             String query,
-            @Nullable Long intervalMs) {
+            @Nullable Long intervalMs,
+            boolean printed) {
+
+        /** Creates a view that a run prints. */
+        public View(
+                String title,
+                String url,
+                @Nullable String user,
+                @Nullable String password,
+                String query,
+                @Nullable Long intervalMs) {
+            this(title, url, user, password, query, intervalMs, true);
+        }
 
         public boolean sharesDatabaseWith(Map<String, String> connector) {
             return url.equals(connector.get("connection.url"));

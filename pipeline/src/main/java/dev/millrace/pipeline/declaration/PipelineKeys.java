@@ -19,7 +19,7 @@ enum PipelineKeys {
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),
     VIEW(
             "{connection.url: URL, query: SQL}",
-            "title connection.url connection.user connection.password query run.if interval.ms");
+            "title connection.url connection.user connection.password query run.if interval.ms print");
 
     private final String example;
     private final String names;

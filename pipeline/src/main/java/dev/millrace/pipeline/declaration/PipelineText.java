@@ -97,6 +97,7 @@ public final class PipelineText {
         put(keys, "connection.password", view.password() == null ? null : LiteralSecrets.HIDDEN);
         put(keys, "query", view.query());
         put(keys, "interval.ms", view.intervalMs());
+        put(keys, "print", view.printed() ? null : Boolean.FALSE);
         return keys;
     }
 

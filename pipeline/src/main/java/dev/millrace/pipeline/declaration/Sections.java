@@ -206,7 +206,11 @@ final class Sections {
                     entry.get("connection.user").text(),
                     entry.get("connection.password").text(),
                     query,
-                    entry.get("interval.ms").positive(Long.MAX_VALUE));
+                    entry.get("interval.ms").positive(Long.MAX_VALUE),
+                    !Boolean.FALSE.equals(entry.get("print").flag()));
+            if (view.intervalMs() != null && !view.printed()) {
+                throw entry.get("interval.ms").place().error("prints the rows, and print is false: remove one of them");
+            }
             if (view.intervalMs() != null
                     && connectors.values().stream().noneMatch(view::sharesDatabaseWith)
                     && shortForm.sinks().stream()

@@ -15,14 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the figures of a pipeline's parts on one worker. */
 public record Progress(Graph graph, WorkerProgress worker) {
-
-    /** The CSV and social sources return malformed input as ordinary records for this topic. */
-    private static final Pattern MALFORMED_TOPIC = Pattern.compile("malformed\\.\\w+\\.topic");
 
     /**
      * Checks for failures.
@@ -131,11 +127,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
     /** Returns the dead letters that a source has written by itself. */
     private long letters(WorkerProgress.Connector source) {
         Set<String> topics = new HashSet<>(graph.errors().deadLetterTopics());
-        graph.part(source.name()).map(Part::config).orElse(Map.of()).forEach((setting, topic) -> {
-            if (MALFORMED_TOPIC.matcher(setting).matches()) {
-                topics.add(topic.strip());
-            }
-        });
+        graph.part(source.name()).ifPresent(part -> topics.addAll(DeadLetterTopics.ofMalformedInput(part.config())));
         return topics.stream()
                 .mapToLong(topic -> source.counts().byTopic().getOrDefault(topic, 0L))
                 .sum();

@@ -3,13 +3,18 @@ package dev.millrace.pipeline.rollout;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
+import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Deployments;
+import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Deploys on a held worker of this process. The code stays where it is, and the worker keeps no history. */
 public final class OwnWorkerRollout {
@@ -30,7 +35,21 @@ public final class OwnWorkerRollout {
         List<ApplyRequest.Wanted> wanted = all.connectors().stream()
                 .filter(connector -> parts.contains(connector.name()))
                 .toList();
-        return new Deployments(worker, InstantSource.system())
+        worker.worker().setLocalDeployment(() -> deployment(plan, wanted));
+        ApplyReport report = new Deployments(worker, InstantSource.system())
                 .apply(new ApplyRequest(null, wanted, all.topics(), flags));
+        // A part that an earlier run has left paused would keep this one from ending.
+        report.changes().stream()
+                .filter(change -> change.action() != Change.Action.DELETE && change.state() != TargetState.RUNNING)
+                .forEach(change -> worker.setTargetState(change.connector(), TargetState.RUNNING));
+        return report;
+    }
+
+    private static Deployment deployment(Plan plan, List<ApplyRequest.Wanted> parts) {
+        return new Deployment(
+                plan.graph().name(),
+                true,
+                parts.stream().collect(Collectors.toMap(ApplyRequest.Wanted::name, ApplyRequest.Wanted::claims)),
+                Outline.of(plan).toAnnotations());
     }
 }

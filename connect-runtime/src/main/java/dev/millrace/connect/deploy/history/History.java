@@ -21,7 +21,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revisions and saved offsets of all connectors, and the rollouts of all deployments, as records of a compacted topic. A
+ * The revisions and saved offsets of all connectors, and the rollouts and annotations of all deployments, as records of a compacted topic. A
  * key is {@code kind-slot-name}. The slots form a ring, so compaction bounds the topic.
  */
 public final class History {
@@ -32,6 +32,7 @@ public final class History {
     private static final Kind<SavedOffsets> OFFSETS = new Kind<>("offsets", SavedOffsets.class, SavedOffsets::number);
     private static final Kind<DeploymentRevision> ROLLOUT =
             new Kind<>("rollout", DeploymentRevision.class, DeploymentRevision::number);
+    private static final Kind<Annotations> ANNOTATIONS = new Kind<>("annotations", Annotations.class, only -> 0);
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -40,6 +41,8 @@ public final class History {
             return prefix + "-" + (number % SLOTS) + "-" + name;
         }
     }
+
+    private record Annotations(Map<String, String> values) {}
 
     /** Stores a record. A null value removes the key. */
     public interface Writer {
@@ -112,6 +115,18 @@ public final class History {
 
     void addRollout(String deployment, Cause cause, SortedMap<String, Integer> parts, long nowMs) {
         write(ROLLOUT, deployment, new DeploymentRevision(next(ROLLOUT, deployment), nowMs, cause, parts));
+    }
+
+    /** Returns a deployment's annotations in their stored form. Only the newest ones are kept. */
+    public Map<String, String> annotations(String deployment) {
+        return read(ANNOTATIONS, deployment).stream()
+                .findFirst()
+                .map(Annotations::values)
+                .orElse(Map.of());
+    }
+
+    public void setAnnotations(String deployment, Map<String, String> annotations) {
+        write(ANNOTATIONS, deployment, new Annotations(annotations));
     }
 
     /** Returns the saved offsets, oldest first. */

@@ -41,6 +41,7 @@ final class Views {
                 view.user() == null ? config.get("connection.user") : view.user(),
                 view.user() == null ? config.get("connection.password") : view.password(),
                 view.query(),
-                view.intervalMs());
+                view.intervalMs(),
+                view.printed());
     }
 }

@@ -10,6 +10,7 @@ import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.pipeline.code.Artifact;
+import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,30 @@ public final class Deployer {
                 name,
                 "belongs to " + request.deployment() + ", but the file does not declare it: --prune deletes it")));
         return new ApplyReport(report.changes(), report.topics(), problems);
+    }
+
+    /** Stores a pipeline's outline after its rollout. Returns the report, with a warning if that fails. */
+    public ApplyReport storeOutline(ApplyRequest request, Outline outline, ApplyReport report) {
+        String deployment = request.deployment();
+        if (deployment == null || request.has(ApplyRequest.Flag.DRY_RUN) || report.failed() || !client.isMillrace()) {
+            return report;
+        }
+        try {
+            client.send(
+                    "PUT",
+                    RestClient.path("deploy", "deployments", deployment, "annotations"),
+                    outline.toAnnotations());
+            return report;
+        } catch (RestException e) {
+            if (e.status() == 404) {
+                return report; // A worker of an earlier release has no console.
+            }
+            List<Problem> problems = new ArrayList<>(report.problems());
+            problems.add(Problem.warning(
+                    "",
+                    "the console's queries and the jobs' topics are not stored (" + e.getMessage() + "): apply again"));
+            return new ApplyReport(report.changes(), report.topics(), problems);
+        }
     }
 
     public ApplyReport delete(Selection selection, boolean dryRun) {

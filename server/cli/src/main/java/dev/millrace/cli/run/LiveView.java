@@ -1,9 +1,9 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Part;
-import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class LiveView {
     private String rowsOrError() {
         try {
             return query.get();
-        } catch (UserError e) {
+        } catch (PipelineException e) {
             return "  " + e.getMessage();
         }
     }

@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.show.ViewQuery;
 import dev.millrace.server.UserError;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class RunClasses implements AutoCloseable {
         return part.configs().values().stream()
                 .filter(view::sharesDatabaseWith)
                 .map(connector -> configured.connector(connector).loader())
-                .filter(loader -> new QueryView(loader).hasDriver(view))
+                .filter(loader -> new ViewQuery(view, loader).hasDriver())
                 .findFirst()
                 .orElseGet(() -> open(PluginClassPath.plugins(System.getProperty("millrace.plugin.path", ""))));
     }

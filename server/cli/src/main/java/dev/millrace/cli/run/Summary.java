@@ -1,12 +1,12 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.TerminalText;
-import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,10 +28,11 @@ final class Summary {
         List<String> lines = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         if (report.through()) {
-            for (Pipeline.View view : pipeline.show()) {
+            for (Pipeline.View view :
+                    pipeline.show().stream().filter(Pipeline.View::printed).toList()) {
                 try {
                     ("\n" + view.title() + "\n" + views.apply(view)).lines().forEach(lines::add);
-                } catch (UserError e) {
+                } catch (PipelineException e) {
                     errors.add(String.valueOf(e.getMessage()));
                 }
             }

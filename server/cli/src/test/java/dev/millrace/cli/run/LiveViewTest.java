@@ -2,7 +2,7 @@ package dev.millrace.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.server.UserError;
+import dev.millrace.pipeline.PipelineException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class LiveViewTest {
     @Test
     void prints_a_failure_instead_of_ending_the_run() {
         var view = new LiveView("Top", "table", 100, () -> {
-            throw new UserError("no connection");
+            throw new PipelineException("no connection");
         });
 
         assertThat(view.lines(WRITTEN, 0)).endsWith("  no connection");

@@ -3,11 +3,14 @@ package dev.millrace.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.server.UserError;
+import dev.millrace.pipeline.show.Rows;
+import dev.millrace.pipeline.show.ViewQuery;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,7 +26,7 @@ class QueryViewTest {
     @Test
     void an_error_without_a_state_names_the_query() {
         assertThatThrownBy(() -> rowsInSqlite("SELECT total"))
-                .isInstanceOf(UserError.class)
+                .isInstanceOf(PipelineException.class)
                 .hasMessageStartingWith("show: 'SELECT total' failed on jdbc:sqlite::memory:")
                 .hasMessageContaining("no such column: total");
     }
@@ -52,6 +55,37 @@ class QueryViewTest {
         assertThat(views.render(view)).contains("does not exist; the database has sales");
     }
 
+    @Test
+    void a_bounded_query_is_cancelled_at_its_timeout() {
+        String endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT COUNT(*) FROM n";
+
+        assertThatThrownBy(() -> query("jdbc:sqlite::memory:", endless).boundedRows(1, 1, Duration.ofMillis(100)))
+                .hasMessageContaining("no result within");
+    }
+
+    @Test
+    void a_bounded_query_cuts_long_values_and_changes_nothing(@TempDir Path folder) throws SQLException {
+        String url = "jdbc:sqlite:" + folder.resolve("a.db");
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE sales AS SELECT 'Germany' AS country");
+        }
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(query(url, "DELETE FROM sales RETURNING country, 1 + 1 AS two")
+                            .boundedRows(1, 3, Duration.ofMinutes(1)))
+                    .contains(new Rows(
+                            List.of(new Rows.Column("country", false), new Rows.Column("two", true)),
+                            List.of(List.of("Ger…", "2")),
+                            false));
+        }
+    }
+
+    private static ViewQuery query(String url, String query) {
+        return new ViewQuery(
+                new Pipeline.View("title", url, null, null, query, null), QueryViewTest.class.getClassLoader());
+    }
+
     private static Optional<String> rowsInSqlite(String query) {
         return new QueryView(QueryViewTest.class.getClassLoader())
                 .rows(new Pipeline.View("title", "jdbc:sqlite::memory:", null, null, query, null));
@@ -65,7 +99,7 @@ class QueryViewTest {
                 "jdbc:none://host/db?password=secret",
                 "jdbc:none://sa:secret@host/db")) {
             assertThatThrownBy(() -> views.render(new Pipeline.View("title", url, null, null, "select 1", null)))
-                    .isInstanceOf(UserError.class)
+                    .isInstanceOf(PipelineException.class)
                     .hasMessage("show: no JDBC driver on the plugin path takes jdbc:none://host/db");
         }
     }

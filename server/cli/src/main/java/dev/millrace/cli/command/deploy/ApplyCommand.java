@@ -14,6 +14,7 @@ import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import java.util.Map;
@@ -99,6 +100,8 @@ public final class ApplyCommand extends RestCommand {
         var deployer = new Deployer(client, invocation::progress);
         ApplyRequest request = plan.request(deployment, !invocation.has("skip-topics"), flags);
         ApplyReport report = deployer.apply(request, plan.artifacts());
-        return declaration.kind() == Declaration.Kind.PIPELINE ? deployer.withUndeclaredParts(request, report) : report;
+        return declaration.kind() == Declaration.Kind.PIPELINE
+                ? deployer.storeOutline(request, Outline.of(plan), deployer.withUndeclaredParts(request, report))
+                : report;
     }
 }

@@ -1,0 +1,65 @@
+package dev.millrace.connect.worker.deployment;
+
+import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.deploy.history.Inventory;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Keeps text with a deployment that workers don't interpret. Its secrets are stored as those of a config are, and no route
+ * returns it. Any thread.
+ */
+public record Annotations(ConnectWorker worker) {
+
+    /** Replaces a deployment's annotations. Writes nothing if they are the same. */
+    public void put(String deployment, Map<String, String> annotations) {
+        try (var store = new InventoryStore(worker, true)) {
+            Inventory present = store.inventory();
+            if (annotations.equals(read(present, deployment))) {
+                return;
+            }
+            if (present.history().rollouts(deployment).isEmpty()) {
+                throw RequestRefusedException.notFound("no deployment " + deployment + ": millrace get lists them");
+            }
+            Map<String, String> stored = store.forms().toStore(annotations);
+            store.updateHistory(inventory -> inventory.history().setAnnotations(deployment, stored));
+        }
+    }
+
+    /** Returns the deployments that have connectors, and then the other connectors, if there are any. */
+    public List<Deployment> deployments() {
+        try (var store = new InventoryStore(worker, true)) {
+            Inventory inventory = store.inventory();
+            Map<String, ConnectCluster.Owner> owners = inventory.owners();
+            Map<String, List<String>> claims = inventory.claims();
+            Deployment local = worker.worker().localDeployment();
+            Set<String> localParts = local == null ? Set.of() : local.claims().keySet();
+            Map<String, Map<String, List<String>>> owned = new TreeMap<>();
+            Map<String, List<String>> unowned = new HashMap<>();
+            for (String connector : inventory.connectors().keySet()) {
+                if (!localParts.contains(connector)) {
+                    ConnectCluster.Owner owner = owners.get(connector);
+                    (owner == null ? unowned : owned.computeIfAbsent(owner.deployment(), name -> new HashMap<>()))
+                            .put(connector, claims.getOrDefault(connector, List.of()));
+                }
+            }
+            List<Deployment> all = new ArrayList<>(local == null ? List.of() : List.of(local));
+            owned.forEach((name, parts) -> all.add(new Deployment(name, false, parts, read(inventory, name))));
+            if (!unowned.isEmpty()) {
+                all.add(new Deployment(null, false, unowned, Map.of()));
+            }
+            return all;
+        }
+    }
+
+    private static Map<String, String> read(Inventory inventory, String deployment) {
+        return inventory.forms().revealed(inventory.history().annotations(deployment));
+    }
+}

@@ -1,0 +1,143 @@
+package dev.millrace.pipeline.plan;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.secret.LiteralSecrets;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.job.JobConfig;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The facts about a pipeline that its configs lack. Workers keep them as the annotations of its deployment, so that they restart
+ * no part and need no setting that an earlier release would refuse.
+ *
+ * @param jobs by the names of their connectors
+ */
+public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
+
+    public static final Outline EMPTY = new Outline(Map.of(), List.of());
+
+    private static final String JOBS = "jobs";
+    private static final String SHOW = "show.";
+    private static final String TITLE = "title";
+    private static final String QUERY = "query";
+    private static final String URL = "connection.url";
+    private static final String USER = "connection.user";
+    private static final String PASSWORD = "connection.password";
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /**
+     * The topics of a job.
+     *
+     * @param fingerprint of the config with which the job has these topics
+     */
+    public record Job(int fingerprint, List<String> inputs, List<String> inputPatterns, List<String> outputs) {}
+
+    /** Returns the outline of a plan. Connector files have an empty one. */
+    public static Outline of(Plan plan) {
+        Map<String, Job> jobs = new TreeMap<>();
+        for (PlannedJob job : plan.jobs().values()) {
+            JobTopics topics = job.inspection().topics();
+            jobs.put(
+                    job.config().connector(),
+                    new Job(
+                            fingerprint(job.config().toMap()),
+                            sorted(topics.inputs()),
+                            topics.inputPatterns().stream()
+                                    .map(Pattern::pattern)
+                                    .toList(),
+                            sorted(topics.outputs())));
+        }
+        Pipeline pipeline = plan.declaration().pipeline();
+        return pipeline == null ? EMPTY : new Outline(jobs, pipeline.show());
+    }
+
+    private static List<String> sorted(Collection<String> topics) {
+        return topics.stream().sorted().toList();
+    }
+
+    /** Returns the topics of a job, unless it has got other code or settings without its pipeline, as in a rollback. */
+    public Optional<Job> job(String connector, Map<String, String> config) {
+        return Optional.ofNullable(jobs.get(connector)).filter(job -> job.fingerprint() == fingerprint(config));
+    }
+
+    /** Leaves out secrets, and references, which stand for the secrets of a stored config. */
+    private static int fingerprint(Map<String, String> config) {
+        Map<String, String> deciding = ConnectorDefinition.withPrefix(AbstractJobConnector.SETTINGS_PREFIX, config);
+        return List.of(
+                        config.getOrDefault(JobConfig.CLASS, ""),
+                        config.getOrDefault(AbstractJobConnector.CODE, ""),
+                        deciding.entrySet().stream()
+                                .filter(setting -> !setting.getValue().contains("${")
+                                        && LiteralSecrets.BY_NAME
+                                                .in(setting.getKey(), setting.getValue())
+                                                .isEmpty())
+                                .map(Map.Entry::toString)
+                                .sorted()
+                                .toList())
+                .hashCode();
+    }
+
+    /** Returns the stored form. Its keys end as those of a connector do, so that workers recognize the secrets. */
+    public Map<String, String> toAnnotations() {
+        Map<String, String> annotations = new TreeMap<>();
+        if (!jobs.isEmpty()) {
+            annotations.put(JOBS, JSON.valueToTree(jobs).toString());
+        }
+        for (int i = 0; i < views.size(); i++) {
+            Pipeline.View view = views.get(i);
+            String prefix = SHOW + i + ".";
+            annotations.put(prefix + TITLE, view.title());
+            annotations.put(prefix + QUERY, view.query());
+            annotations.put(prefix + URL, view.url());
+            Optional.ofNullable(view.user()).ifPresent(user -> annotations.put(prefix + USER, user));
+            Optional.ofNullable(view.password()).ifPresent(password -> annotations.put(prefix + PASSWORD, password));
+        }
+        return annotations;
+    }
+
+    /**
+     * Reads the stored form.
+     *
+     * @throws PipelineException when it is damaged
+     */
+    public static Outline of(Map<String, String> annotations) {
+        try {
+            List<Pipeline.View> views = new ArrayList<>();
+            for (int i = 0; annotations.containsKey(SHOW + i + "." + QUERY); i++) {
+                Map<String, String> view = ConnectorDefinition.withPrefix(SHOW + i + ".", annotations);
+                views.add(new Pipeline.View(
+                        view.getOrDefault(TITLE, ""),
+                        view.getOrDefault(URL, ""),
+                        view.get(USER),
+                        view.get(PASSWORD),
+                        requireNonNull(view.get(QUERY)),
+                        null));
+            }
+            return new Outline(JSON.readValue(annotations.getOrDefault(JOBS, "{}"), new TypeReference<>() {}), views);
+        } catch (JsonProcessingException e) {
+            throw new PipelineException("the stored topics of the jobs can't be read: apply the pipeline again", e);
+        }
+    }
+
+    /** Leaves out the views, which contain passwords. */
+    @Override
+    public String toString() {
+        return jobs.toString();
+    }
+}

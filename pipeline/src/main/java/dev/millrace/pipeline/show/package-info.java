@@ -1,0 +1,2 @@
+/** The queries under {@code show:}. */
+package dev.millrace.pipeline.show;
