@@ -16,6 +16,7 @@ public final class ConsoleResources {
         resources.add(new ClusterErrorMapper());
         resources.add(new JsonErrorMapper());
         resources.add(new AboutResource(context));
+        resources.add(new LayoutResource());
         return resources;
     }
 }
