@@ -60,7 +60,8 @@ public final class HttpServer implements AutoCloseable {
                 .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())
                 .setSocketOption(Options.WRITE_TIMEOUT, limits.silenceMs())
-                .setHandler(new HostCheck(allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, router)))
+                .setHandler(new HostCheck(
+                        allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, new LoginPrompt(router))))
                 .build();
         try {
             undertow.start();

@@ -4,9 +4,9 @@ import { parseJson, stringifyJson } from './json.js';
 /** @typedef {{query?: Query, signal?: AbortSignal}} RequestOptions */
 
 /** The base of the server's routes, also below the path of a reverse proxy. */
-export const SERVER = new URL('../../', import.meta.url);
+export const SERVER = Object.assign(new URL('../../', import.meta.url), { username: '', password: '' });
 
-const CONSOLE_API = new URL('../api/', import.meta.url);
+const CONSOLE_API = new URL('console/api/', SERVER);
 
 /** A failed request. The message is one line for the user. */
 export class ApiError extends Error {
@@ -67,7 +67,11 @@ async function request(method, route, body, { query, signal } = {}) {
       method,
       signal,
       cache: 'no-store',
-      headers: { Accept: 'application/json', ...(body !== undefined && { 'Content-Type': 'application/json' }) },
+      headers: {
+        Accept: 'application/json',
+        'X-Requested-With': 'millrace-console', // The server then lets the browser ask for a password.
+        ...(body !== undefined && { 'Content-Type': 'application/json' }),
+      },
       body: body === undefined ? undefined : stringifyJson(body),
     });
     text = await response.text();
