@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 
 /**
  * Prints the messages and the progress of a run. On a terminal the progress is one line that is updated in place; elsewhere
- * it is printed from time to time. Not thread-safe.
+ * it is printed from time to time. Thread-safe.
  */
 final class Console {
 
@@ -34,13 +34,13 @@ final class Console {
         return columns;
     }
 
-    void line(String text) {
+    synchronized void line(String text) {
         clearProgress();
         out.println(TerminalText.line(text));
         out.flush();
     }
 
-    void progress(String progress, long nowMs) {
+    synchronized void progress(String progress, long nowMs) {
         String text = TerminalText.line(progress);
         if (rewrites) {
             out.print("\r\033[2K" + clipped(text));
@@ -63,7 +63,7 @@ final class Console {
     }
 
     /** Removes the line of progress, so that other output starts at its beginning. */
-    void clearProgress() {
+    synchronized void clearProgress() {
         if (progressShown) {
             out.print("\r\033[2K");
             out.flush();

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -45,10 +46,22 @@ public final class PipelineRun implements AutoCloseable {
     /** Whether the run has deployed anything, so that its data has to be kept. */
     private boolean deployed;
 
+    private boolean opensConsole;
+
+    /** The server that stays up after the run's end, for its console. */
+    private @Nullable Kept kept;
+
+    private record Kept(RunStorage storage, DataDirectory folder, String consoleAddress) {}
+
     public PipelineRun(RunOptions options, PrintWriter out, boolean terminal) {
         this.options = options;
         this.cluster = RunServerConfig.access(options);
         this.console = new Console(out, terminal);
+    }
+
+    /** Has {@link #run} open the console in a browser, and leave the server to {@link #serveUntilStopped}. */
+    public void openConsole() {
+        opensConsole = true;
     }
 
     /** Ends the run in an orderly way and waits for its end. Any thread. */
@@ -73,6 +86,31 @@ public final class PipelineRun implements AutoCloseable {
             return runHere();
         } finally {
             console.clearProgress();
+            if (kept == null) {
+                stopped.countDown();
+            }
+        }
+    }
+
+    /** Returns whether the run has ended, with or without an error, and has left its server up. */
+    public boolean keepsServer() {
+        return kept != null;
+    }
+
+    /** Waits for Ctrl-C, and closes the server that the run has left up. Returns at once if there is none. */
+    public void serveUntilStopped() throws InterruptedException {
+        if (kept == null) {
+            return;
+        }
+        try (DataDirectory folder = kept.folder()) {
+            try {
+                StopSignals.handle(stop::countDown);
+                console.line("the console stays at " + kept.consoleAddress() + " until Ctrl-C");
+                stop.await();
+            } finally {
+                kept.storage().closeServer();
+            }
+        } finally {
             stopped.countDown();
         }
     }
@@ -108,7 +146,7 @@ public final class PipelineRun implements AutoCloseable {
                     part.connectors(),
                     console);
             RunReport report = inFolder(data, part, () -> server.start(config, plugins), untilDone);
-            // The sink has released an embedded database by now.
+            // The sink has released an embedded database by now, or shares its driver with the queries.
             return Summary.addTo(
                     report, part.whole(), view -> new QueryView(classes.drivers(view, part, worker)).render(view));
         }
@@ -126,27 +164,30 @@ public final class PipelineRun implements AutoCloseable {
 
     private RunReport inFolder(Path data, PipelinePart part, Supplier<MillraceServer> start, boolean untilDone)
             throws InterruptedException {
-        try (DataDirectory folder = DataDirectory.open(data, options.fresh())) {
-            try {
-                Logs.to(data.resolve("millrace.log"));
-                console.line("data in " + data);
-                if (cluster != null && options.fresh()) {
-                    console.line("note: --fresh deletes nothing on " + cluster.bootstrapServers()
-                            + ", so the parts continue from their offsets there");
-                }
-                folder.requireRoom();
-                folder.requireFormat(part.whole().format());
-                if (cluster != null) {
-                    Cluster.requireReachable(cluster);
-                }
-                return onServer(start.get(), folder, part, untilDone);
-            } catch (UserError | PipelineException | KafkaException e) {
-                RuntimeException reason = RunStorage.causeOf(e, folder::requireRoom);
-                if (!deployed) {
-                    Logs.toStandardError();
-                    folder.discard();
-                }
-                throw reason;
+        DataDirectory folder = DataDirectory.open(data, options.fresh());
+        try {
+            Logs.to(data.resolve("millrace.log"));
+            console.line("data in " + data);
+            if (cluster != null && options.fresh()) {
+                console.line("note: --fresh deletes nothing on " + cluster.bootstrapServers()
+                        + ", so the parts continue from their offsets there");
+            }
+            folder.requireRoom();
+            folder.requireFormat(part.whole().format());
+            if (cluster != null) {
+                Cluster.requireReachable(cluster);
+            }
+            return onServer(start.get(), folder, part, untilDone);
+        } catch (UserError | PipelineException | KafkaException e) {
+            RuntimeException reason = RunStorage.causeOf(e, folder::requireRoom);
+            if (!deployed) {
+                Logs.toStandardError();
+                folder.discard();
+            }
+            throw reason;
+        } finally {
+            if (kept == null) {
+                folder.close();
             }
         }
     }
@@ -154,13 +195,24 @@ public final class PipelineRun implements AutoCloseable {
     private RunReport onServer(MillraceServer server, DataDirectory folder, PipelinePart part, boolean untilDone)
             throws InterruptedException {
         var storage = new RunStorage(folder, server, cluster == null);
+        Optional<String> page = server.consoleAddress();
         try {
+            if (opensConsole && page.isEmpty()) {
+                throw new UserError("--open: the console does not answer on this machine: correct "
+                        + ServerConfig.CONSOLE_ACCESS + " or " + ServerConfig.HTTP_LISTENERS);
+            }
             console.line((cluster == null ? "server ready on " : "running on ")
                     + server.bootstrapServers()
                     + server.httpAddress().map(address -> ", http " + address).orElse(""));
+            page.ifPresent(address -> console.line("console at " + address));
             var session = new RunSession(part, server, cluster, console);
             session.deploy();
             deployed = true;
+            if (opensConsole) {
+                WebBrowser.open(
+                        page.orElseThrow(),
+                        () -> console.line("no browser could be started: open " + page.orElseThrow() + " in yours"));
+            }
             return session.watch(untilDone, storage, stop, startedMs)
                     .report(
                             (System.currentTimeMillis() - startedMs) / 1000.0,
@@ -169,7 +221,11 @@ public final class PipelineRun implements AutoCloseable {
         } catch (RuntimeException e) {
             throw RunStorage.causeOf(e, storage::require);
         } finally {
-            storage.closeServer();
+            if (opensConsole && deployed && stop.getCount() > 0 && !storage.isLost()) {
+                kept = new Kept(storage, folder, page.orElseThrow());
+            } else {
+                storage.closeServer();
+            }
         }
     }
 }

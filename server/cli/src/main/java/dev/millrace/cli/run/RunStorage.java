@@ -34,6 +34,11 @@ final class RunStorage {
         }
     }
 
+    /** Returns whether the broker has lost its disk. */
+    boolean isLost() {
+        return lost;
+    }
+
     /** Returns the error of the disk if there is one. That can show as any other error first, such as a write without an answer. */
     static RuntimeException causeOf(RuntimeException failure, Runnable checkDisk) {
         try {

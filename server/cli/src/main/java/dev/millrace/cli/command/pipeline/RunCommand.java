@@ -76,6 +76,10 @@ public final class RunCommand implements Command {
                         .longOpt("fresh")
                         .desc("Remove the data folder of an earlier run first.")
                         .get())
+                .addOption(Option.builder()
+                        .longOpt("open")
+                        .desc("Open the console in a browser, and keep the server up after the end, until Ctrl-C.")
+                        .get())
                 .addOption(Command.valued(
                         "override",
                         "KEY=VALUE",
@@ -110,9 +114,22 @@ public final class RunCommand implements Command {
                 printed.completeOnTimeout(null, SUMMARY_WAIT_S, TimeUnit.SECONDS)
                         .join();
             });
-            RunReport report = run.run();
-            print(report.with(summary.apply(report), List.of()), json, invocation);
-            return report.failed() ? 1 : 0;
+            if (invocation.has("open")) {
+                run.openConsole();
+            }
+            try {
+                RunReport report = run.run();
+                print(report.with(summary.apply(report), List.of()), json, invocation);
+                return report.failed() ? 1 : 0;
+            } catch (RuntimeException e) {
+                if (!run.keepsServer()) {
+                    throw e;
+                }
+                ErrorLine.print(invocation.err(), e); // Before the wait, which is the time to look for the cause.
+                return 1;
+            } finally {
+                run.serveUntilStopped();
+            }
         } finally {
             printed.complete(null);
         }

@@ -65,6 +65,7 @@ public final class ServerCommand implements Command {
             return 0;
         }
         invocation.out().println(readyLine(server, settings));
+        server.consoleAddress().ifPresent(address -> invocation.out().println("console at " + address));
         invocation.out().flush();
         server.failure().thenAccept(reason -> {
             failure.set(reason);
