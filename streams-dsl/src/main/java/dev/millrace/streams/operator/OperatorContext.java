@@ -5,6 +5,27 @@ import org.jspecify.annotations.Nullable;
 /** The task of an operator, while it runs. The task's thread only. */
 public interface OperatorContext {
 
+    /** A key that is deserialized only if it is shown. */
+    @FunctionalInterface
+    interface Unread {
+        Object read();
+    }
+
+    /** Counts the current record as late or unmatched, and keeps it as a sample. */
+    default void dropped(
+            String operator, boolean late, @Nullable Object key, @Nullable Object value, long timestampMs) {
+        if (late) {
+            droppedLate();
+        } else {
+            droppedUnmatched();
+        }
+    }
+
+    /** Counts a record that a join has held back as unmatched, and keeps its key as a sample. */
+    default void droppedUnmatched(String operator, Unread key, long timestampMs) {
+        droppedUnmatched();
+    }
+
     /** Counts a record that is dropped because its window was closed. */
     void droppedLate();
 

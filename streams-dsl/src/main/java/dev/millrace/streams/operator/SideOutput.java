@@ -17,10 +17,8 @@ public final class SideOutput extends Operator {
     public void process(@Nullable Object key, @Nullable Object value, long timestampMs) {
         if (hasChildren()) {
             forward(key, value, timestampMs);
-        } else if (side.isLate()) {
-            context.droppedLate();
         } else {
-            context.droppedUnmatched();
+            context.dropped(name, side.isLate(), key, value, timestampMs);
         }
     }
 

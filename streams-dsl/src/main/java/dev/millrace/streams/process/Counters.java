@@ -12,6 +12,9 @@ public final class Counters {
     public final LongAdder droppedLate = new LongAdder();
     /** Records dropped because an inner join found no partner for them. */
     public final LongAdder droppedUnmatched = new LongAdder();
+    /** The late and unmatched records by operator. */
+    public final DroppedRecords dropped = new DroppedRecords();
+
     /** Records dropped for a null key, a null value to be aggregated, or a negative timestamp. */
     public final LongAdder droppedInvalid = new LongAdder();
     /** Records dropped because they failed and the policy is to continue. */

@@ -108,6 +108,12 @@ public final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Obje
         return all;
     }
 
+    List<Object> someKeys(int keysMax) {
+        return rows.firstKeys(KeyRange.ALL, keysMax).stream()
+                .<Object>map(key -> keyDeserializer.deserialize(topic, key.clone()))
+                .toList();
+    }
+
     private Found read(byte[] row) {
         ByteBuffer in = ByteBuffer.wrap(row);
         long timestampMs = in.getLong();

@@ -17,6 +17,7 @@ import dev.millrace.streams.process.progress.TaskWatermarks;
 import dev.millrace.streams.state.ProcessorStore;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.TaskStore;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -123,6 +124,13 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
+    public List<StoreReader> storeReaders() {
+        return nodes.entrySet().stream()
+                .flatMap(node -> StoreReaders.of(node.getKey(), node.getValue()).stream())
+                .toList();
+    }
+
+    @Override
     public @Nullable Source source(String topic) {
         SourceOperator source = sources.get(topic);
         return source == null
@@ -169,6 +177,7 @@ public final class OperatorChain implements TaskGraph {
         context.betweenRecords();
         operators.values().forEach(Operator::afterStep);
         context.drops.maybeReport(context.taskId, nowMs);
+        context.recentDrops.maybePublish(nowMs);
     }
 
     @Override
@@ -267,6 +276,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public void close() {
+        context.recentDrops.publish();
         operators
                 .values()
                 .forEach(operator -> Utils.closeQuietly(operator::close, "an operator of task " + context.taskId));

@@ -25,6 +25,7 @@ final class TaskContext implements OperatorContext {
     final WatermarkPlan watermarks;
     final Counters counters;
     final DropReport drops = new DropReport();
+    final RecentDrops recentDrops;
     private final FailurePolicy policy;
     private final FailedRecords failures;
     private final InstantSource wallClock;
@@ -53,6 +54,7 @@ final class TaskContext implements OperatorContext {
         this.changes = new HeldChanges(collector, taskId.partition());
         this.policy = blueprint.failurePolicy();
         this.counters = blueprint.counters();
+        this.recentDrops = new RecentDrops(counters.dropped);
         this.failures = new FailedRecords(taskId, policy, collector, counters, drops);
         this.wallClock = blueprint.wallClock();
     }
@@ -139,6 +141,18 @@ final class TaskContext implements OperatorContext {
     @Override
     public long wallClockMs() {
         return wallClock.millis();
+    }
+
+    @Override
+    public void dropped(String operator, boolean late, @Nullable Object key, @Nullable Object value, long timestampMs) {
+        OperatorContext.super.dropped(operator, late, key, value, timestampMs);
+        recentDrops.add(operator, late, new RecentDrops.Drop(key, value, timestampMs, record));
+    }
+
+    @Override
+    public void droppedUnmatched(String operator, Unread key, long timestampMs) {
+        droppedUnmatched();
+        recentDrops.add(operator, false, new RecentDrops.Drop(key, null, timestampMs, null));
     }
 
     @Override

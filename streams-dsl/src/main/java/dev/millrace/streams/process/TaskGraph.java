@@ -5,6 +5,7 @@ import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreReader;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -50,6 +51,11 @@ public interface TaskGraph extends AutoCloseable {
 
     /** Returns the stores to restore, by their changelog topics. A changelog may be an input topic of the task. */
     Map<String, RestorableStore> changelogs();
+
+    /** Returns the stores that can be read by key, including the global ones that the task uses. Any thread. */
+    default List<StoreReader> storeReaders() {
+        return List.of();
+    }
 
     /** Called once, when the stores are restored. */
     default void start() {}

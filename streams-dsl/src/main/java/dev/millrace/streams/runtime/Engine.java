@@ -15,6 +15,7 @@ import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.Counters;
+import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;
@@ -152,6 +153,10 @@ public final class Engine {
     public long outputRecords() {
         long deadLetters = counters.deadLettered.sum(); // First, since a dead letter is counted after it is sent.
         return counters.written.sumWithout(internalTopics) - deadLetters;
+    }
+
+    public DroppedRecords droppedRecords() {
+        return counters.dropped;
     }
 
     Counters counters() {

@@ -12,8 +12,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +90,7 @@ public final class StreamThread implements Runnable {
     private final long pollIntervalMsMax;
     private final TransactionTimeout transactionTimeout;
     private final Backoff backoff = new Backoff();
+    private final TaskQueries queries = new TaskQueries();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -139,6 +142,15 @@ public final class StreamThread implements Runnable {
     /** Returns the tasks whose stores are restored. Other threads may use only their ids, partitions and queryable stores. */
     public List<StreamTask> runningTasks() {
         return tasks.runningTasks();
+    }
+
+    /**
+     * Has the thread pass its running tasks to a function that only reads them. Any thread.
+     *
+     * @return never completes if the thread hangs or ends; cancel it after a timeout
+     */
+    public <T> CompletableFuture<T> query(Function<List<StreamTask>, T> reading) {
+        return queries.add(reading);
     }
 
     /** Returns all tasks, including those that wait or restore. Any thread. */
@@ -271,6 +283,7 @@ public final class StreamThread implements Runnable {
             }
             publish();
             lag.maybeMeasure(polledAtMs);
+            queries.run(tasks.runningTasks());
             if (status.allRunning()) {
                 tables.maybeRemoveUnused();
             }

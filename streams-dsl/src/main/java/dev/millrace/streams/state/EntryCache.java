@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +97,15 @@ final class EntryCache implements TableOwner {
             }
             return row == null ? null : row.key();
         }
+    }
+
+    /** Returns the first keys of the table, unless all entries are in memory. An entry may have deleted its row. */
+    Stream<Object> storedKeys(int keysMax) {
+        if (complete) {
+            return Stream.of();
+        }
+        return table.firstKeys(new KeyRange(rowKey(KeyRange.ALL.from(), expiredBeforeMs), null), keysMax).stream()
+                .map(key -> format.readKey(windowed ? withoutPrefix(key) : key));
     }
 
     private void load(StateEntry entry) {

@@ -76,6 +76,13 @@ public final class ProcessorStore implements KeyValueStore<Object, Object>, Rest
         records.forEach(record -> table.restore(record.key(), record.value()));
     }
 
+    /** Implements {@link StoreReader#someKeys}. */
+    public List<Object> someKeys(int keysMax) {
+        return table.firstKeys(KeyRange.ALL, keysMax).stream()
+                .map(format::readKey)
+                .toList();
+    }
+
     /** Sends the combined changes to the changelog. */
     public void flush() {
         changelog.flush();

@@ -92,6 +92,19 @@ final class StateTable {
         return entries.iterator();
     }
 
+    /** Returns some entries that have a value. */
+    List<StateEntry> withValues(int entriesMax) {
+        var entries = new ArrayList<StateEntry>();
+        for (int bucket = 0; bucket < buckets.length && entries.size() < entriesMax; bucket++) {
+            for (StateEntry at = buckets[bucket]; at != null && entries.size() < entriesMax; at = at.nextInBucket) {
+                if (at.value != null) {
+                    entries.add(at);
+                }
+            }
+        }
+        return entries;
+    }
+
     private @Nullable StateEntry find(Object identity, int hash, long windowStartMs) {
         for (StateEntry at = buckets[hash & (buckets.length - 1)]; at != null; at = at.nextInBucket) {
             if (at.hash == hash && at.windowStartMs == windowStartMs && at.identity.equals(identity)) {

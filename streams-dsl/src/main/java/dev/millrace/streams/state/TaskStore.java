@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -145,6 +146,13 @@ public final class TaskStore implements RestorableStore {
      */
     public byte @Nullable [] scan(byte[] position, int entriesMax, Consumer<StateEntry> action) {
         return cache.scan(position, entriesMax, action);
+    }
+
+    /** Implements {@link StoreReader#someKeys}. */
+    public List<Object> someKeys(int keysMax) {
+        return Stream.concat(cache.entries.withValues(keysMax).stream().map(this::key), cache.storedKeys(keysMax))
+                .limit(keysMax)
+                .toList();
     }
 
     /** Returns the entry's key. Changing it has no effect here. */

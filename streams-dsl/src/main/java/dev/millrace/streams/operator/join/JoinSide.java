@@ -3,6 +3,7 @@ package dev.millrace.streams.operator.join;
 import dev.millrace.streams.kstream.JoinWindows;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.SideOutput;
 import dev.millrace.streams.plan.JoinStep;
@@ -132,7 +133,15 @@ final class JoinSide {
         byte[] id = closed.key();
         waiting.remove(id, closed.timeMs());
         int sequence = ByteBuffer.wrap(id).getInt(id.length - Integer.BYTES);
-        return records.get(Arrays.copyOf(id, id.length - ID_SUFFIX_BYTES), closed.timeMs(), sequence);
+        return records.get(keyIn(id), closed.timeMs(), sequence);
+    }
+
+    OperatorContext.Unread keyOf(Deadline closed) {
+        return () -> records.readKey(keyIn(closed.key()));
+    }
+
+    private static byte[] keyIn(byte[] id) {
+        return Arrays.copyOf(id, id.length - ID_SUFFIX_BYTES);
     }
 
     /** Deletes the records that have expired and don't wait. */

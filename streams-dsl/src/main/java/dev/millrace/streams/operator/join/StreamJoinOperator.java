@@ -162,7 +162,7 @@ final class StreamJoinOperator extends Operator {
                 }
             } else {
                 side.waiting.remove(closed.key(), closed.timeMs());
-                context.droppedUnmatched();
+                context.droppedUnmatched(name, side.keyOf(closed), closed.timeMs());
             }
             if (timeIsUp.getAsBoolean()) {
                 return;

@@ -14,6 +14,7 @@ import dev.millrace.streams.operator.TableOperator;
 import dev.millrace.streams.plan.Millis;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.WindowStep;
+import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.segment.SegmentLayout;
 import dev.millrace.streams.state.segment.SegmentedStore;
 import dev.millrace.streams.state.segment.TimedCursor;
@@ -33,6 +34,7 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
     private final SideOutput late;
     private final RowChanges changes;
     private final String storeName;
+    private final StoreReader.Kind kind;
     private final boolean finalOnly;
     private final long keptMs;
     private final long graceMs;
@@ -58,6 +60,7 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
         this.late = setup.sideOutput(Side.LATE);
         this.changes = new RowChanges(store, step.store().cached() ? setup.dirtyKeysMax() : 0, this::sendUpdate);
         this.storeName = step.store().name();
+        this.kind = layout == SegmentLayout.SESSIONS ? StoreReader.Kind.SESSION : StoreReader.Kind.WINDOW;
         this.finalOnly = step.finalOnly();
         this.keptMs = keptMs;
         this.graceMs = step.windowing().graceMs();
@@ -197,6 +200,11 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
     protected final RowChanges.Id identityOf(Object key) {
         var windowed = (Windowed<?>) key;
         return idOf(store.keyBytes(windowed.key()), windowed.window());
+    }
+
+    @Override
+    public final StoreReader reader() {
+        return new SegmentedReader(storeName, kind, store, row -> windowOf(row.timeMs(), row.qualifier()));
     }
 
     @Override

@@ -72,7 +72,7 @@ final class SuppressUntilClosedOperator extends TableOperator {
         clock.observe(timestampMs);
         long closingMs = closingMs(key);
         if (finals.isSent(closingMs)) {
-            context.droppedLate();
+            context.dropped(name, true, key, value, timestampMs);
         } else {
             hold(buffer.keyBytes(key), closingMs, value, timestampMs);
         }

@@ -15,6 +15,7 @@ import dev.millrace.streams.operator.TableLookup;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.WindowStep;
 import dev.millrace.streams.state.StateEntry;
+import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.StoredWindows;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,8 +137,12 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
     }
 
     private Windowed<Object> windowed(Object key, long storedStartMs) {
+        return new Windowed<>(key, window(storedStartMs));
+    }
+
+    private Window window(long storedStartMs) {
         long startMs = storedStartMs == 0 ? windows.earliestStart(0) : storedStartMs;
-        return new Windowed<>(key, new Window(startMs, windows.endOf(startMs)));
+        return new Window(startMs, windows.endOf(startMs));
     }
 
     @Override
@@ -161,6 +166,11 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
     @Override
     protected PendingChanges.@Nullable Pending cachedChange(Object key) {
         return clock.sendsFinalOnly() ? null : super.cachedChange(key);
+    }
+
+    @Override
+    public StoreReader reader() {
+        return new WindowReader(store, this::window);
     }
 
     @Override

@@ -186,6 +186,17 @@ public final class ByteTable {
         floor = key;
     }
 
+    /** Returns the lowest keys of a range. */
+    public List<byte[]> firstKeys(KeyRange range, int keysMax) {
+        var keys = new ArrayList<byte[]>();
+        try (Cursor rows = scan(range, true)) {
+            for (Row row = rows.next(); row != null && keys.size() < keysMax; row = rows.next()) {
+                keys.add(row.key());
+            }
+        }
+        return keys;
+    }
+
     public synchronized long estimatedRows() {
         unpack();
         long rows = storage.estimatedRows();

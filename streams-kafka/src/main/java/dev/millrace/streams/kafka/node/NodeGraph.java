@@ -4,6 +4,7 @@ import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
 import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,11 @@ public final class NodeGraph implements TaskGraph {
     /** Returns the stores that this graph owns, by name. Any thread. */
     public Map<String, StateStore> stores() {
         return stores.all();
+    }
+
+    @Override
+    public List<StoreReader> storeReaders() {
+        return stores.readers();
     }
 
     @Override

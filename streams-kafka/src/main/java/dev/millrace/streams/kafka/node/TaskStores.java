@@ -5,6 +5,7 @@ import dev.millrace.streams.kafka.metrics.TaskActivity;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.store.StoreReplacement;
 import dev.millrace.streams.state.RestorableStore;
+import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.table.Tables;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.errors.ProcessorStateException;
@@ -125,6 +127,12 @@ final class TaskStores implements StateManager {
             changelogs.put(
                     topic, new StoreRestoration(task, topic, store, callback, activity, environment.restoreListener()));
         }
+    }
+
+    List<StoreReader> readers() {
+        return Stream.concat(own.values().stream(), global.values().stream())
+                .flatMap(store -> KafkaStoreReaders.of(store, global.containsKey(store.name())).stream())
+                .toList();
     }
 
     /** Sends cached updates downstream and to the changelogs. */
