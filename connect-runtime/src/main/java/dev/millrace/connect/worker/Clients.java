@@ -345,7 +345,7 @@ public final class Clients {
     /**
      * Returns an id that is the same after a crash, and on any worker of a group: a task then replaces its dead predecessor at once.
      */
-    String instanceId(TaskId task) {
+    public String instanceId(TaskId task) {
         return config.group().enabled()
                 ? hash(config.groupId(), config.configTopic().name(), task.toString())
                 : hash(config.groupId(), config.workerId(), HostName.LOCAL, task.toString());

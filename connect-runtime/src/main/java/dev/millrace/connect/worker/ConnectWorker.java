@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -494,6 +495,11 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the instances of a job that have started on this worker and not ended. */
     public List<AbstractJobTask> jobTasks(String connector) {
         return local().jobTasks(connector);
+    }
+
+    /** Returns the instances of a job that have started on this worker, also those that have failed since, by their numbers. */
+    public SortedMap<Integer, AbstractJobTask> startedJobTasks(String connector) {
+        return local().startedJobTasks(connector);
     }
 
     private LocalProgress local() {

@@ -11,12 +11,15 @@ import dev.millrace.streams.Topology;
 import dev.millrace.streams.UncaughtExceptionHandler;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kafka.KafkaJob;
+import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.OutputKeys;
+import dev.millrace.streams.plan.TopicLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
@@ -24,8 +27,13 @@ import org.apache.kafka.common.KafkaException;
  * The application of a job of either API, not yet started.
  *
  * @param close closes the application within a timeout
+ * @param topology describes the job with the present names of its topics
  */
-record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobInspection inspection) {
+record BuiltJob(
+        StreamsApplication application,
+        Consumer<Duration> close,
+        JobInspection inspection,
+        Function<TopicLayout, JobTopology> topology) {
 
     BuiltJob {
         // Jackson's global cache would keep the job's classes.
@@ -91,7 +99,8 @@ record BuiltJob(StreamsApplication application, Consumer<Duration> close, JobIns
                 application,
                 application::close,
                 new JobInspection(
-                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.stateOutline()));
+                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.stateOutline()),
+                layout -> JobTopology.of((InternalTopics) layout));
     }
 
     /** Without a limit on the replacements, a job also waits for its input topics without a limit. */

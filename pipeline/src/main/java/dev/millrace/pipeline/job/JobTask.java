@@ -38,6 +38,7 @@ public final class JobTask extends AbstractJobTask {
 
     private volatile @Nullable BuiltJob job;
     private volatile @Nullable JobMeter meter;
+    private @Nullable JobView view;
     private volatile boolean abandoned;
 
     @Override
@@ -127,6 +128,14 @@ public final class JobTask extends AbstractJobTask {
     @Override
     public JobFigures figures() {
         return requireNonNull(meter).read();
+    }
+
+    /** Returns the view for the console. Any thread, after {@link #start}. */
+    public synchronized JobView view() {
+        if (view == null) {
+            view = new JobView(requireNonNull(job));
+        }
+        return view;
     }
 
     @Override

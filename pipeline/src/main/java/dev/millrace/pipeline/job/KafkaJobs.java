@@ -33,11 +33,15 @@ final class KafkaJobs {
         JobContext context = environment.context(job);
         Topology topology = instance.build(context, config);
         environment.complete(config, context);
-        JobTopics topics = topics(topology.describe());
+        TopologyDescription description = topology.describe();
+        JobTopics topics = topics(description);
         var streams = new MillraceStreams(topology, config);
         StreamsApplication application = streams.application();
         return new BuiltJob(
-                application, streams::close, new JobInspection(topics, false, false, application.stateOutline()));
+                application,
+                streams::close,
+                new JobInspection(topics, false, false, application.stateOutline()),
+                layout -> KafkaJobTopology.of(description, layout));
     }
 
     private static JobTopics topics(TopologyDescription description) {

@@ -136,6 +136,11 @@ public final class Engine {
         return clients;
     }
 
+    /** Returns the topics, with the names under which the application continues those of an earlier topology. */
+    public TopicLayout topics() {
+        return topics;
+    }
+
     public String processId() {
         return processId;
     }

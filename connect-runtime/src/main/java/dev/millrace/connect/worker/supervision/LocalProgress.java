@@ -20,6 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -85,6 +88,14 @@ public record LocalProgress(
                 .map(TaskThread::job)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** Returns the instances of a job that have started, also those that have failed since, by their numbers. */
+    public SortedMap<Integer, AbstractJobTask> startedJobTasks(String connector) {
+        SortedMap<Integer, AbstractJobTask> started = new TreeMap<>();
+        tasksOf(connector).forEach(task -> Optional.ofNullable(task.job())
+                .ifPresent(job -> started.put(task.id().task(), job)));
+        return started;
     }
 
     private Stream<TaskThread> tasksOf(String connector) {
