@@ -271,6 +271,11 @@ public final class RunningWorker implements AutoCloseable {
         return new StartOrder(storage.plan(), storage.activities());
     }
 
+    /** Returns the ids of the workers in this worker's group. */
+    public Set<String> workers() {
+        return group.workers();
+    }
+
     WorkerGroup group() {
         return group;
     }

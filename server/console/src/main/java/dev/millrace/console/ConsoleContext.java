@@ -2,6 +2,7 @@ package dev.millrace.console;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.cluster.shared.SharedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,6 +31,7 @@ public final class ConsoleContext implements AutoCloseable {
     private final @Nullable Supplier<ConnectWorker> worker;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private @Nullable Admin admin;
+    private @Nullable SharedCluster cluster;
     private boolean closed;
 
     /**
@@ -51,15 +53,28 @@ public final class ConsoleContext implements AutoCloseable {
     /** Returns the shared client. Callers must not close it. */
     public synchronized Admin admin() {
         if (admin == null) {
-            Map<String, Object> settings = settings(AdminClientConfig.configNames());
-            settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "millrace-console");
-            settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
-            settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
-            Admin created = Admin.create(settings);
-            closeAtStop(() -> created.close(Duration.ZERO));
-            admin = created;
+            admin = openAdmin("millrace-console", ADMIN_TIMEOUT_MS);
         }
         return admin;
+    }
+
+    /** Returns a further client, for requests that may block their connection. It is closed at the stop. */
+    public Admin openAdmin(String clientId, int requestTimeoutMs) {
+        Map<String, Object> settings = settings(AdminClientConfig.configNames());
+        settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId);
+        settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, requestTimeoutMs);
+        settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
+        Admin created = Admin.create(settings);
+        closeAtStop(() -> created.close(Duration.ZERO));
+        return created;
+    }
+
+    /** Returns the snapshots of topics and groups. */
+    public synchronized SharedCluster cluster() {
+        if (cluster == null) {
+            cluster = closeAtStop(new SharedCluster(admin(), bootstrapServers(), consumerSettings()));
+        }
+        return cluster;
     }
 
     /** Returns a modifiable copy of the settings for a consumer without a group, which creates no topics. */

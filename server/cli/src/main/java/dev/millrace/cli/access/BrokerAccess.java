@@ -6,7 +6,9 @@ import static org.apache.kafka.clients.CommonClientConfigs.SECURITY_PROTOCOL_CON
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.server.UserError;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +34,9 @@ public final class BrokerAccess {
     private static final Pattern OF_ONE_CLIENT = Pattern.compile("(bootstrap|group)\\..*|(client|transactional)\\.id"
             + "|(key|value)\\.(de)?serializer|enable\\.auto\\.commit|auto\\.offset\\.reset|isolation\\.level"
             + "|allow\\.auto\\.create\\.topics");
+
+    /** Leaves time to try other brokers when one is silent. */
+    private static final int ATTEMPTS = 5;
 
     private final String bootstrapServers;
     private final Map<String, String> settings;
@@ -108,6 +113,22 @@ public final class BrokerAccess {
         } catch (KafkaException e) {
             throw new UserError(unusable(e)); // Without the cause, which may quote a password.
         }
+    }
+
+    /**
+     * Creates the first client of a command, with a timeout for each attempt.
+     *
+     * @throws UserError for an address or a setting that can't work
+     */
+    public ClusterClient client(int requestTimeoutMs) {
+        Admin admin = admin(Map.of(
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                requestTimeoutMs,
+                AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
+                (long) requestTimeoutMs,
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                ATTEMPTS * requestTimeoutMs));
+        return new ClusterClient(admin, bootstrapServers, this::refusal, Duration.ofMillis(2L * requestTimeoutMs));
     }
 
     private String unusable(KafkaException error) {

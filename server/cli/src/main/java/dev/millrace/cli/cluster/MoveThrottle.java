@@ -1,5 +1,6 @@
 package dev.millrace.cli.cluster;
 
+import dev.millrace.console.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ record MoveThrottle(ClusterClient client) {
     private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
     private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
-    void set(List<Move> moves, int bytesPerSecond) throws InterruptedException {
+    void set(List<Move> moves, int bytesPerSecond) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         String rate = Integer.toString(bytesPerSecond);
         brokers()
@@ -34,11 +35,11 @@ record MoveThrottle(ClusterClient client) {
                                 assign(FOLLOWER_REPLICAS, replicas(ofTopic, Move::added)))));
         client.get(
                 "set the throttle",
-                client.admin.incrementalAlterConfigs(changes).all());
+                client.admin().incrementalAlterConfigs(changes).all());
     }
 
     /** Removes the throttles of all topics and running brokers, which includes those of an interrupted command. */
-    void remove() throws InterruptedException {
+    void remove() {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         brokers().forEach(broker -> changes.put(broker, List.of(delete(LEADER_RATE), delete(FOLLOWER_RATE))));
         client.partitions()
@@ -47,11 +48,11 @@ record MoveThrottle(ClusterClient client) {
                         topic(partition.topic()), List.of(delete(LEADER_REPLICAS), delete(FOLLOWER_REPLICAS))));
         client.get(
                 "remove the throttle",
-                client.admin.incrementalAlterConfigs(changes).all());
+                client.admin().incrementalAlterConfigs(changes).all());
     }
 
-    private List<ConfigResource> brokers() throws InterruptedException {
-        return client.get("list the brokers", client.admin.describeCluster().nodes()).stream()
+    private List<ConfigResource> brokers() {
+        return client.get("list the brokers", client.admin().describeCluster().nodes()).stream()
                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
                 .toList();
     }

@@ -1,6 +1,9 @@
 package dev.millrace.cli.cluster;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.console.cluster.nodes.ClusterStatus;
+import dev.millrace.console.cluster.nodes.StatusQuery;
 import dev.millrace.server.UserError;
 import java.util.List;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -18,16 +21,17 @@ public final class NodeRemoval {
         }
     }
 
-    public static Report run(BrokerAccess cluster, int id) throws InterruptedException {
-        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
-            StatusReport.Member node = removable(StatusQuery.status(client), id);
+    public static Report run(BrokerAccess cluster, int id) {
+        try (ClusterClient client = cluster.client(REQUEST_TIMEOUT_MS)) {
+            ClusterStatus.Member node = removable(StatusQuery.status(client), id);
             QuorumInfo quorum = client.get(
-                    "describe the quorum", client.admin.describeMetadataQuorum().quorumInfo());
+                    "describe the quorum",
+                    client.admin().describeMetadataQuorum().quorumInfo());
             for (QuorumInfo.ReplicaState voter : quorum.voters()) {
                 if (voter.replicaId() == id) {
                     client.get(
                             "remove voter " + id,
-                            client.admin
+                            client.admin()
                                     .removeRaftVoter(id, voter.replicaDirectoryId())
                                     .all());
                 }
@@ -35,17 +39,17 @@ public final class NodeRemoval {
             if (node.roles().contains("broker")) {
                 client.get(
                         "unregister broker " + id,
-                        client.admin.unregisterBroker(id).all());
+                        client.admin().unregisterBroker(id).all());
             }
             return new Removed(id, node.roles());
         }
     }
 
-    private static StatusReport.Member removable(StatusReport status, int id) {
+    private static ClusterStatus.Member removable(ClusterStatus status, int id) {
         if (status.activeController() == null) {
             throw new UserError("the cluster has no active controller: start a majority of the controllers");
         }
-        StatusReport.Member node = status.nodes().stream()
+        ClusterStatus.Member node = status.nodes().stream()
                 .filter(member -> member.id() == id)
                 .findFirst()
                 .orElseThrow(() -> new UserError("the cluster has no node " + id + ": see 'millrace cluster status'"));

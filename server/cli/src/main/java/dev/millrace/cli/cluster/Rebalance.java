@@ -1,6 +1,7 @@
 package dev.millrace.cli.cluster;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public final class Rebalance {
 
     public static Report run(BrokerAccess cluster, RebalanceOptions options, Consumer<String> progress)
             throws InterruptedException {
-        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
+        try (ClusterClient client = cluster.client(REQUEST_TIMEOUT_MS)) {
             var rebalance = new Rebalance(client, options, progress);
             List<Move> moves = rebalance.plan();
             if (!options.dryRun()) {
@@ -47,7 +48,7 @@ public final class Rebalance {
         }
     }
 
-    private List<Move> plan() throws InterruptedException {
+    private List<Move> plan() {
         Map<TopicPartition, PartitionReassignment> running = running();
         Map<TopicPartition, List<Integer>> assigned = new HashMap<>();
         client.partitions()
@@ -71,9 +72,9 @@ public final class Rebalance {
     }
 
     /** Returns the racks of the brokers that may have replicas. */
-    private Map<Integer, String> targets(Set<Integer> withReplicas) throws InterruptedException {
+    private Map<Integer, String> targets(Set<Integer> withReplicas) {
         Map<Integer, String> racks = new HashMap<>();
-        client.get("list the brokers", client.admin.describeCluster().nodes())
+        client.get("list the brokers", client.admin().describeCluster().nodes())
                 .forEach(broker -> racks.put(broker.id(), Objects.requireNonNullElse(broker.rack(), "")));
         for (int id : options.without()) {
             if (racks.remove(id) == null && !withReplicas.contains(id)) {
@@ -114,7 +115,7 @@ public final class Rebalance {
                 Optional.of(new NewPartitionReassignment(move.to()))));
         client.get(
                 "start the moves",
-                client.admin.alterPartitionReassignments(targets).all());
+                client.admin().alterPartitionReassignments(targets).all());
         progress.accept("the moves have started; after Ctrl-C they go on, and the same command completes them");
         int polls = 0;
         for (var left = running().keySet(); !left.isEmpty(); left = running().keySet()) {
@@ -126,18 +127,20 @@ public final class Rebalance {
         }
     }
 
-    private void electPreferredLeaders() throws InterruptedException {
+    private void electPreferredLeaders() {
         client.get(
                         "elect the preferred leaders",
-                        client.admin.electLeaders(ElectionType.PREFERRED, null).partitions())
+                        client.admin()
+                                .electLeaders(ElectionType.PREFERRED, null)
+                                .partitions())
                 .forEach((partition, error) -> error.filter(cause -> !(cause instanceof ElectionNotNeededException))
                         .ifPresent(cause -> progress.accept(partition + " keeps its leader: " + cause.getMessage())));
     }
 
-    private Map<TopicPartition, PartitionReassignment> running() throws InterruptedException {
+    private Map<TopicPartition, PartitionReassignment> running() {
         return client.get(
                 "list the running moves",
-                client.admin.listPartitionReassignments().reassignments());
+                client.admin().listPartitionReassignments().reassignments());
     }
 
     private static List<Integer> minus(List<Integer> replicas, List<Integer> others) {

@@ -1,44 +1,28 @@
 package dev.millrace.cli.cluster;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.millrace.cli.TextTable;
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.console.cluster.nodes.ClusterStatus;
+import dev.millrace.console.cluster.nodes.StatusQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a cluster.
- *
- * @param activeController null without a quorum
- */
-record StatusReport(
-        String clusterId,
-        @Nullable Integer activeController,
-        List<Member> nodes,
-        int partitions,
-        long underReplicated,
-        long withoutLeader)
-        implements Report {
-
-    /**
-     * @param state up, or down for a node that is fenced or does not answer
-     * @param outOfSync the node's replicas that are not in the ISR
-     */
-    record Member(
-            int id,
-            String address,
-            @Nullable String rack,
-            List<String> roles,
-            String state,
-            long leads,
-            long replicas,
-            long outOfSync) {}
+/** The state of a cluster, as the result of a command. */
+public record StatusReport(@JsonValue ClusterStatus status) implements Report {
+    public static StatusReport of(BrokerAccess cluster) {
+        try (ClusterClient client = cluster.client(StatusQuery.REQUEST_TIMEOUT_MS)) {
+            return new StatusReport(StatusQuery.status(client));
+        }
+    }
 
     @Override
     public List<String> lines() {
         var table =
                 new TextTable(List.of("node", "address", "rack", "roles", "state", "leads", "replicas", "out of sync"));
-        for (Member node : nodes) {
+        for (ClusterStatus.Member node : status.nodes()) {
             table.add(List.of(
                     Integer.toString(node.id()),
                     node.address(),
@@ -50,14 +34,14 @@ record StatusReport(
                     Long.toString(node.outOfSync())));
         }
         List<String> lines = new ArrayList<>();
-        lines.add("cluster " + clusterId + ": "
-                + (activeController == null
+        lines.add("cluster " + status.clusterId() + ": "
+                + (status.activeController() == null
                         ? "no active controller"
-                        : "the active controller is node " + activeController));
+                        : "the active controller is node " + status.activeController()));
         lines.addAll(table.render().lines().toList());
-        lines.add("partitions: " + partitions + ", under-replicated: " + underReplicated + ", without a leader: "
-                + withoutLeader);
-        if (activeController == null) {
+        lines.add("partitions: " + status.partitions() + ", under-replicated: " + status.underReplicated()
+                + ", without a leader: " + status.withoutLeader());
+        if (status.activeController() == null) {
             lines.add(
                     "This is one broker's view; its leaders may serve reads only. Start a majority of the controllers.");
         }

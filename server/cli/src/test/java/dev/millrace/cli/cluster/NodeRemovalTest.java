@@ -84,8 +84,9 @@ class NodeRemovalTest {
 
     /** @param expected each node's id, state and number of replicas */
     private void awaitNodes(String... expected) {
-        await().untilAsserted(() -> assertThat(StatusQuery.run(BrokerAccess.of(address(1))))
-                .isInstanceOfSatisfying(StatusReport.class, status -> {
+        await().untilAsserted(() -> assertThat(
+                        StatusReport.of(BrokerAccess.of(address(1))).status())
+                .satisfies(status -> {
                     assertThat(status.activeController()).isNotNull();
                     assertThat(status.nodes())
                             .map(node -> node.id() + " " + node.state() + " " + node.replicas())

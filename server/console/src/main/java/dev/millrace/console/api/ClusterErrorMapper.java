@@ -2,6 +2,7 @@ package dev.millrace.console.api;
 
 import dev.millrace.connect.rest.ErrorMapper;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.cluster.ClusterException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
@@ -32,6 +33,9 @@ public final class ClusterErrorMapper implements ExceptionMapper<Exception> {
                 && error.getCause() instanceof Exception cause) {
             return toResponse(cause);
         }
+        if (error instanceof ClusterException failure) {
+            return connect.toResponse(new RequestRefusedException(status(failure), failure.getMessage()));
+        }
         if (error instanceof TimeoutException || error instanceof java.util.concurrent.TimeoutException) {
             return connect.toResponse(new RequestRefusedException(
                     504, "The brokers did not answer in time: check that they are running"));
@@ -40,6 +44,14 @@ public final class ClusterErrorMapper implements ExceptionMapper<Exception> {
                 error instanceof ApiException refusal && !(error instanceof UnknownServerException)
                         ? new RequestRefusedException(status(refusal), refusal.getMessage())
                         : error);
+    }
+
+    private static int status(ClusterException error) {
+        return switch (error.kind()) {
+            case MISSING -> 404;
+            case REFUSED -> error.getCause() instanceof ApiException cause ? status(cause) : 400;
+            case UNAVAILABLE -> 503;
+        };
     }
 
     private static int status(ApiException error) {

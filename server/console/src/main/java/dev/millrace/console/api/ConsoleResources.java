@@ -17,6 +17,9 @@ public final class ConsoleResources {
         resources.add(new JsonErrorMapper());
         resources.add(new AboutResource(context));
         resources.add(new LayoutResource());
+        resources.add(new TopicsResource(context));
+        resources.add(new GroupsResource(context));
+        resources.add(new NodesResource(context));
         return resources;
     }
 }

@@ -1,7 +1,7 @@
 package dev.millrace.cli.command.cluster;
 
 import dev.millrace.cli.cluster.Report;
-import dev.millrace.cli.cluster.StatusQuery;
+import dev.millrace.cli.cluster.StatusReport;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import java.io.IOException;
@@ -29,6 +29,6 @@ public final class ClusterStatusCommand extends ClusterCommand {
     @Override
     Report run(Invocation invocation, Consumer<String> progress)
             throws UsageException, IOException, InterruptedException {
-        return StatusQuery.run(access(invocation, progress));
+        return StatusReport.of(access(invocation, progress));
     }
 }

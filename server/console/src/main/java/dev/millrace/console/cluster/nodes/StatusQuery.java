@@ -1,81 +1,71 @@
-package dev.millrace.cli.cluster;
+package dev.millrace.console.cluster.nodes;
 
-import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.console.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.apache.kafka.common.utils.Utils;
 
 /** Asks a cluster for its state. Needs one running broker, and no quorum. */
 public final class StatusQuery {
-
-    private static final int REQUEST_TIMEOUT_MS = 2_000;
+    /** The timeout of an attempt. It leaves time to try other brokers when one is silent. */
+    public static final int REQUEST_TIMEOUT_MS = 2_000;
 
     /** A node or quorum that is silent for this time counts as down. */
-    private static final int SILENCE_MS = 4_000;
+    static final int SILENCE_MS = 4_000;
 
-    private final ClusterClient client;
+    private StatusQuery() {}
 
-    private StatusQuery(ClusterClient client) {
-        this.client = client;
+    public static ClusterStatus status(ClusterClient client) {
+        Map<TopicPartition, TopicPartitionInfo> partitions = client.partitions();
+        return nodes(client).with(partitions).status();
     }
 
-    public static Report run(BrokerAccess cluster) throws InterruptedException {
-        try (var client = new ClusterClient(cluster, REQUEST_TIMEOUT_MS)) {
-            return status(client);
-        }
-    }
-
-    static StatusReport status(ClusterClient client) throws InterruptedException {
-        return new StatusQuery(client).view().status();
-    }
-
-    private ClusterView view() throws InterruptedException {
-        var described = client.admin.describeCluster();
+    /** Returns the nodes without their partitions. */
+    public static ClusterView nodes(ClusterClient client) {
+        Admin admin = client.admin();
+        var described = admin.describeCluster();
         Collection<Node> unfenced = client.get("list the brokers", described.nodes());
         Collection<Node> brokers = client.getUnless(
                         UnsupportedVersionException.class,
                         "list the brokers",
-                        client.admin
-                                .describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                        admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                                 .nodes())
                 .orElse(unfenced);
-        Collection<TopicPartitionInfo> partitions = client.partitions().values();
-        Map<Integer, String> answering = roles(unfenced);
+        Map<Integer, String> answering = roles(client, unfenced);
         // This request is last: without a quorum it blocks its connection.
         Optional<QuorumInfo> quorum = client.getUnless(
                 RetriableException.class,
                 "describe the quorum",
-                client.admin
-                        .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(SILENCE_MS))
+                admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(SILENCE_MS))
                         .quorumInfo());
         return new ClusterView(
                 client.get("read the cluster id", described.clusterId()),
                 brokers,
                 answering,
-                quorum.map(StatusQuery::voters).orElse(Map.of()),
-                quorum.map(QuorumInfo::leaderId).orElse(null),
-                partitions);
+                quorum.map(QuorumReplica::of).orElse(List.of()),
+                Map.of());
     }
 
     /** Each broker describes its own settings, so an answer also shows that it runs. */
-    private Map<Integer, String> roles(Collection<Node> brokers) throws InterruptedException {
+    private static Map<Integer, String> roles(ClusterClient client, Collection<Node> brokers) {
         List<ConfigResource> resources = brokers.stream()
                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
                 .toList();
-        var responses = client.admin
+        var responses = client.admin()
                 .describeConfigs(resources, new DescribeConfigsOptions().timeoutMs(SILENCE_MS))
                 .values();
         Map<Integer, String> roles = new HashMap<>();
@@ -88,24 +78,5 @@ public final class StatusQuery {
                             value -> roles.put(Integer.valueOf(response.getKey().name()), value));
         }
         return roles;
-    }
-
-    private static Map<Integer, ClusterView.Voter> voters(QuorumInfo quorum) {
-        long leaderNowMs = quorum.voters().stream()
-                .mapToLong(voter -> voter.lastFetchTimestamp().orElse(0))
-                .max()
-                .orElse(0);
-        Map<Integer, ClusterView.Voter> voters = new HashMap<>();
-        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
-            String address = Optional.ofNullable(quorum.nodes().get(voter.replicaId()))
-                    .flatMap(node -> node.endpoints().stream().findFirst())
-                    .map(endpoint -> Utils.formatAddress(endpoint.host(), endpoint.port()))
-                    .orElse("");
-            voters.put(
-                    voter.replicaId(),
-                    new ClusterView.Voter(
-                            address, leaderNowMs - voter.lastFetchTimestamp().orElse(0) < SILENCE_MS));
-        }
-        return voters;
     }
 }

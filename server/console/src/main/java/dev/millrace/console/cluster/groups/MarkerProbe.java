@@ -1,0 +1,158 @@
+package dev.millrace.console.cluster.groups;
+
+import dev.millrace.console.cluster.Deadline;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out whether unread offsets hold any committed record. The marker of a transaction and aborted records take offsets
+ * too, so a group that has read everything of a transactional topic may stay behind its end. Only a fetch shows that; its
+ * result is kept, since a log does not change below its end. Any thread.
+ */
+final class MarkerProbe {
+    private static final Logger LOG = LoggerFactory.getLogger(MarkerProbe.class);
+
+    /** A longer lag counts as real without a fetch. */
+    private static final long LAG_MAX = 10_000;
+
+    private static final int PARTITIONS_KEPT_MAX = 50_000;
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration CLOSE = Duration.ofMillis(100);
+
+    /** The settings of a consumer that fetches little, and never waits for new records. */
+    static final Map<String, Object> SETTINGS = Map.of(
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG,
+            "read_committed",
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+            "none",
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+            false,
+            ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+            0,
+            ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
+            4 << 20,
+            ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
+            64 << 10,
+            ConsumerConfig.MAX_POLL_RECORDS_CONFIG,
+            1);
+
+    /** The known contents of a partition: its last record that was seen, and a range without records. */
+    private record Contents(Uuid topicId, long recordAt, long emptyFrom, long emptyEnd) {}
+
+    private final Supplier<Consumer<byte[], byte[]>> consumers;
+    private final Map<TopicPartition, Contents> known = new ConcurrentHashMap<>();
+
+    MarkerProbe(Supplier<Consumer<byte[], byte[]>> consumers) {
+        this.consumers = consumers;
+    }
+
+    /** Returns the ranges that are found to hold no committed record by the deadline. */
+    Set<Unread> withoutRecords(Collection<Unread> ranges, Deadline deadline) {
+        if (known.size() > PARTITIONS_KEPT_MAX) {
+            known.clear();
+        }
+        Set<Unread> open = ranges.stream().filter(this::needsFetch).collect(Collectors.toCollection(HashSet::new));
+        if (!open.isEmpty()) {
+            fetchAll(open, deadline);
+        }
+        return ranges.stream().filter(this::isEmpty).collect(Collectors.toSet());
+    }
+
+    private void fetchAll(Set<Unread> open, Deadline deadline) {
+        Consumer<byte[], byte[]> consumer = consumers.get();
+        try {
+            while (!open.isEmpty() && !deadline.hasPassed()) {
+                // A record after the furthest group's position decides for all groups of the partition.
+                Map<TopicPartition, Unread> furthest = open.stream()
+                        .collect(Collectors.toMap(
+                                Unread::partition, range -> range, (a, b) -> a.from() >= b.from() ? a : b));
+                furthest.values().forEach(open::remove);
+                fetch(consumer, furthest, deadline);
+                open.removeIf(range -> !needsFetch(range));
+            }
+        } catch (KafkaException e) {
+            // The user may lack the right to read, or retention has passed the position. The offsets then count as lag.
+            LOG.debug("Lag includes transaction markers: error={}", e.toString());
+        } finally {
+            consumer.close(CloseOptions.timeout(CLOSE));
+        }
+    }
+
+    private void fetch(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Unread> open, Deadline deadline) {
+        consumer.assign(List.copyOf(open.keySet()));
+        consumer.resume(open.keySet());
+        open.forEach((partition, range) -> consumer.seek(partition, range.from()));
+        while (!open.isEmpty() && !deadline.hasPassed()) {
+            ConsumerRecords<byte[], byte[]> fetched = consumer.poll(POLL);
+            // After a poll without progress, each partition may stand before an open transaction.
+            for (TopicPartition partition : fetched.nextOffsets().isEmpty() && fetched.isEmpty()
+                    ? Set.copyOf(open.keySet())
+                    : union(fetched.partitions(), fetched.nextOffsets().keySet())) {
+                Unread range = open.get(partition);
+                if (range != null && isDecided(consumer, range, fetched.records(partition))) {
+                    consumer.pause(Set.of(partition));
+                    open.remove(partition);
+                }
+            }
+        }
+    }
+
+    private boolean isDecided(
+            Consumer<byte[], byte[]> consumer, Unread range, List<ConsumerRecord<byte[], byte[]>> records) {
+        Contents before = contents(range);
+        long reached = records.isEmpty()
+                ? consumer.position(range.partition())
+                : records.get(0).offset();
+        long recordAt = records.isEmpty() ? before.recordAt() : Math.max(before.recordAt(), reached);
+        known.put(
+                range.partition(),
+                reached >= range.end()
+                        ? new Contents(range.topicId(), recordAt, range.from(), reached)
+                        : new Contents(range.topicId(), recordAt, before.emptyFrom(), before.emptyEnd()));
+        // Without lag to the last stable offset, the rest is an open transaction. It may yet commit, so it counts.
+        return !records.isEmpty()
+                || reached >= range.end()
+                || consumer.currentLag(range.partition()).orElse(1) <= 0;
+    }
+
+    private static Set<TopicPartition> union(Set<TopicPartition> some, Set<TopicPartition> others) {
+        return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
+    }
+
+    private boolean needsFetch(Unread range) {
+        return range.size() > 0
+                && range.size() <= LAG_MAX
+                && range.from() > contents(range).recordAt()
+                && !isEmpty(range);
+    }
+
+    private boolean isEmpty(Unread range) {
+        Contents contents = contents(range);
+        return contents.emptyFrom() <= range.from() && range.end() <= contents.emptyEnd();
+    }
+
+    private Contents contents(Unread range) {
+        Contents contents = known.get(range.partition());
+        return contents != null && contents.topicId().equals(range.topicId())
+                ? contents
+                : new Contents(range.topicId(), -1, 0, 0);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.millrace.console.cluster.topics;
+
+import dev.millrace.console.cluster.Orders;
+import dev.millrace.console.cluster.Sums;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A topic with its figures. A figure is null until it is measured, and while a partition's leader does not answer.
+ *
+ * @param records the offsets between the partitions' starts and ends
+ * @param sizeBytes the size of one replica of each partition
+ * @param recordsPerSecond the growth of the ends in the last seconds; needs two measurements
+ */
+public record TopicSummary(
+        String name,
+        boolean internal,
+        @Nullable Integer partitions,
+        @Nullable Integer replicationFactor,
+        int underReplicated,
+        int offline,
+        @Nullable Long records,
+        @Nullable Long sizeBytes,
+        @Nullable Double recordsPerSecond) {
+
+    public static final Orders<TopicSummary> ORDERS = new Orders<>(TopicSummary::name)
+            .with("partitions", TopicSummary::partitions)
+            .with("replicas", TopicSummary::replicationFactor)
+            .with("records", TopicSummary::records)
+            .with("size", TopicSummary::sizeBytes)
+            .with("rate", TopicSummary::recordsPerSecond);
+
+    /** Topics of brokers and registries, of Connect workers under their usual names, and of streams applications. */
+    private static final Pattern INTERNAL = Pattern.compile(
+            "_.*|connect-(configs|offsets|status)(-activity|-code|-history)?|.+-(changelog|repartition)");
+
+    /** Returns a topic without figures. */
+    public static TopicSummary named(String name) {
+        return new TopicSummary(name, isInternal(name), null, null, 0, 0, null, null, null);
+    }
+
+    static TopicSummary of(String name, List<PartitionState> partitions, @Nullable Double recordsPerSecond) {
+        return new TopicSummary(
+                name,
+                isInternal(name),
+                partitions.size(),
+                // A partition has more replicas while it moves.
+                partitions.stream()
+                        .mapToInt(partition -> partition.replicas().size())
+                        .min()
+                        .orElse(0),
+                (int) partitions.stream()
+                        .filter(partition ->
+                                partition.inSync().size() < partition.replicas().size())
+                        .count(),
+                (int) partitions.stream()
+                        .filter(partition -> partition.leader() == null)
+                        .count(),
+                Sums.of(partitions, PartitionState::records),
+                Sums.of(partitions, PartitionState::sizeBytes),
+                recordsPerSecond);
+    }
+
+    private static boolean isInternal(String name) {
+        return INTERNAL.matcher(name).matches();
+    }
+}
