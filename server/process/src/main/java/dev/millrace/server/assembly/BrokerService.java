@@ -9,6 +9,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,11 @@ class BrokerService {
         if (broker != null) {
             broker.close();
         }
+    }
+
+    /** Returns the broker or controller of this process, once it has started. */
+    Optional<Broker> running() {
+        return Optional.ofNullable(broker);
     }
 
     /** Returns whether the broker knows the topic. */

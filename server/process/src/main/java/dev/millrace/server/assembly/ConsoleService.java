@@ -7,6 +7,7 @@ import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.api.ConsoleResources;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.history.Recorder;
 import dev.millrace.server.http.ConsoleRoutes;
 import dev.millrace.server.http.Route;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ final class ConsoleService implements AutoCloseable {
     private final BrokerService broker;
     private final ConnectService connect;
     private final ConsoleRoutes routes;
+    private final Recorder lastHour;
     private @Nullable ConsoleContext context;
     private boolean closed;
 
@@ -33,6 +35,7 @@ final class ConsoleService implements AutoCloseable {
         this.broker = broker;
         this.connect = connect;
         this.routes = new ConsoleRoutes(ConsoleAccess.of(settings));
+        this.lastHour = new Recorder(connect::running);
     }
 
     List<Route> routes() {
@@ -46,8 +49,12 @@ final class ConsoleService implements AutoCloseable {
      * @param registryUrl null when the process has no schema registry
      */
     void serve(Set<Object> restApi, @Nullable String registryUrl) {
+        if (ConsoleAccess.of(settings) != ConsoleAccess.OFF) {
+            lastHour.start();
+        }
         routes.serve(() -> {
             Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
+            resources.add(RecordedLastHour.resource(lastHour));
             for (Object resource : restApi) {
                 if (resource instanceof ExtensionComponents) {
                     resources.add(resource);
@@ -77,6 +84,7 @@ final class ConsoleService implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         routes.close();
+        lastHour.close();
         if (context != null) {
             context.close();
         }

@@ -3,6 +3,8 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNullElseGet;
 
 import dev.millrace.connect.rest.ConnectResources;
+import dev.millrace.connect.rest.ExtensionComponents;
+import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.HttpListener;
@@ -11,6 +13,7 @@ import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.http.ConsoleRoutes;
 import dev.millrace.server.http.HttpServer;
+import dev.millrace.server.http.MetricsRoutes;
 import dev.millrace.server.http.RegistryRoutes;
 import dev.millrace.server.http.RestRoutes;
 import dev.millrace.server.http.Route;
@@ -25,19 +28,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Serves HTTP if the process has a role that needs it: the worker's REST API, the schema registry and the console. */
+/** Serves HTTP, as far as the process has the roles: the worker's REST API, the schema registry, the console and metrics. */
 @Singleton
 class HttpService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
 
     private final ServerConfig settings;
     private final RegistrySettings schemas;
     private final BrokerService broker;
     private final ConnectService connect;
     private final ConsoleService console;
+    private final MetricsRoutes metrics = new MetricsRoutes();
     private final String listeners;
     /** Holds back the registry's requests until the broker has started. */
     private final CompletableFuture<String> bootstrapServers = new CompletableFuture<>();
@@ -62,12 +71,45 @@ class HttpService {
     }
 
     void bind(@Observes @Priority(Starting.HTTP_BINDS) Starting starting) {
-        if (!settings.has(Role.SCHEMAS)) {
+        HttpListener listener = HttpListener.parse(listeners);
+        List<Route> routes = new ArrayList<>(List.of(metrics.route()));
+        if (hasConsole()) {
+            routes.addAll(console.routes());
+        }
+        if (settings.has(Role.SCHEMAS)) {
+            bindWithRegistry(listener, routes);
+        } else {
+            bindIfFree(listener, routes);
+        }
+    }
+
+    /** A controller alone knows no address for clients. */
+    private boolean hasConsole() {
+        return settings.has(Role.SCHEMAS) || settings.has(Role.BROKER);
+    }
+
+    /**
+     * A broker or controller does its work without HTTP. Its settings may be a copy of another node's, so it leaves the default
+     * port to a worker, and starts also when its address is in use.
+     */
+    private void bindIfFree(HttpListener listener, List<Route> routes) {
+        if (listener.port() == HttpListener.WORKER_PORT) {
+            LOG.info(
+                    "This node serves no HTTP: for /metrics, set {} to another port than {}",
+                    ServerConfig.HTTP_LISTENERS,
+                    HttpListener.WORKER_PORT);
             return;
         }
+        routes.add(Route.withoutRegistry());
+        try {
+            servers.add(HttpServer.bind(listener, AllowedHosts.of(settings, listener), routes));
+        } catch (UserError e) {
+            LOG.warn("This node serves no /metrics: {}", e.getMessage());
+        }
+    }
+
+    private void bindWithRegistry(HttpListener listener, List<Route> routes) {
         registry = new RegistryRoutes(schemas, this::registryClientSettings);
-        HttpListener listener = HttpListener.parse(listeners);
-        List<Route> routes = new ArrayList<>(console.routes());
         if (settings.has(Role.CONNECT)) {
             rest = new RestRoutes();
             routes.add(registry.route());
@@ -96,6 +138,9 @@ class HttpService {
     }
 
     void serve(@Observes @Priority(Starting.HTTP_SERVES) Starting starting) {
+        if (servers.isEmpty()) {
+            return;
+        }
         if (registry != null) {
             bootstrapServers.complete(broker.bootstrapServers());
         }
@@ -105,7 +150,13 @@ class HttpService {
             resources.add(new StartOnFirstRequest(connect));
             rest.serve(() -> resources);
         }
-        console.serve(resources, schemaRegistryUrl().orElse(null));
+        if (hasConsole()) {
+            console.serve(resources, schemaRegistryUrl().orElse(null));
+        }
+        // A REST extension's login guards the metrics too, since they name the connectors.
+        metrics.serve(
+                () -> NodeMetrics.page(broker, connect)::write,
+                resources.stream().filter(ExtensionComponents.class::isInstance).collect(Collectors.toSet()));
     }
 
     Optional<String> address() {
@@ -117,6 +168,7 @@ class HttpService {
         ConsoleAccess access = ConsoleAccess.of(settings);
         return servers.stream()
                 .findFirst()
+                .filter(http -> hasConsole())
                 .filter(http ->
                         access == ConsoleAccess.OPEN || (access == ConsoleAccess.LOOPBACK && http.servesLoopback()))
                 .map(http -> http.localUrl() + ConsoleRoutes.PATH);
@@ -127,8 +179,10 @@ class HttpService {
     }
 
     Optional<String> schemaRegistryUrl() {
-        return Optional.ofNullable(schemas.foreignUrl())
-                .or(() -> servers.stream().findFirst().map(HttpServer::localUrl));
+        return Optional.ofNullable(schemas.foreignUrl()).or(() -> servers.stream()
+                .findFirst()
+                .filter(http -> registry != null)
+                .map(HttpServer::localUrl));
     }
 
     void stopRest(@Observes @Priority(Stopping.REST) Stopping stopping) {
@@ -136,6 +190,7 @@ class HttpService {
             rest.close();
         }
         console.close();
+        metrics.close();
     }
 
     void stop(@Observes @Priority(Stopping.HTTP) Stopping stopping) {

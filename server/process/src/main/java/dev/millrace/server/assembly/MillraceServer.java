@@ -148,7 +148,7 @@ public final class MillraceServer implements AutoCloseable {
         closing.join(timeoutMs);
     }
 
-    /** Returns {@code http://host:port}; empty when no role needs HTTP. */
+    /** Returns {@code http://host:port}; empty when the node serves no HTTP. */
     public Optional<String> httpAddress() {
         return container.select(HttpService.class).get().address();
     }

@@ -1,5 +1,7 @@
 package dev.millrace.server.assembly;
 
+import dev.millrace.server.metrics.DiskSeries;
+import dev.millrace.server.metrics.IdleSeries;
 import dev.millrace.server.metrics.MetricsPage;
 
 /** Lists the series of a node. Loads with the first scrape. */
@@ -10,6 +12,10 @@ final class NodeMetrics {
     /** A collector gets the worker through {@link ConnectService#running}, so that a scrape starts none. */
     static MetricsPage page(BrokerService broker, ConnectService connect) {
         var page = new MetricsPage();
+        broker.running().ifPresent(running -> {
+            page.addStreamed(new IdleSeries()::report);
+            page.addStreamed(DiskSeries::report);
+        });
         return page;
     }
 }

@@ -17,6 +17,9 @@ public record HttpListener(String setting, String host, int port) {
     private static final Pattern LISTENER =
             Pattern.compile("http://(?<host>[^/:@\\s\\[\\]]*|\\[[^/@\\s\\[\\]]+])" + ":(?<port>[0-9]{1,5})(/.*)?");
 
+    /** The default, which only a worker or a schema registry takes. */
+    public static final int WORKER_PORT = 8083;
+
     private static final int PORT_MAX = 65_535;
 
     public HttpListener(String host, int port) {

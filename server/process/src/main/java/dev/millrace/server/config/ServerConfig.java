@@ -63,9 +63,10 @@ public final class ServerConfig {
             .define(
                     HTTP_LISTENERS,
                     ConfigDef.Type.STRING,
-                    "http://127.0.0.1:8083",
+                    "http://127.0.0.1:" + HttpListener.WORKER_PORT,
                     ConfigDef.Importance.HIGH,
-                    "Address of the REST API and the schema registry.")
+                    "Address of the REST API, the schema registry, the console and `/metrics`. A node without `connect` and"
+                            + " `schemas` listens only if the port is not 8083.")
             .define(
                     HTTP_ALLOWED_HOSTS,
                     ConfigDef.Type.LIST,

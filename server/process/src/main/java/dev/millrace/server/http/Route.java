@@ -41,6 +41,17 @@ public final class Route {
                                 + ServerConfig.PROCESS_ROLES + " and call " + ServerConfig.HTTP_LISTENERS));
     }
 
+    /** Returns the last route of a node with neither the REST API nor the schema registry. */
+    public static Route withoutRegistry() {
+        return new Route(
+                exchange -> true,
+                0,
+                Refusal.always(
+                        StatusCodes.NOT_FOUND,
+                        "This node has no worker and no schema registry: call " + MetricsRoutes.PATH
+                                + ", or add connect to " + ServerConfig.PROCESS_ROLES));
+    }
+
     static Predicate<HttpServerExchange> path(Predicate<String> paths) {
         return exchange -> paths.test(exchange.getRequestPath());
     }

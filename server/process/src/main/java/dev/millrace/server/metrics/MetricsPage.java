@@ -12,11 +12,18 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
-/** Writes the series of the JVM and of the added collectors in Prometheus's text format. Any thread. */
+/** Writes the series of the JVM and of the added parts in Prometheus's text format. Any thread. */
 public final class MetricsPage {
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final List<Consumer<MetricSink>> streamed = new CopyOnWriteArrayList<>();
 
     public MetricsPage() {
         JvmMemoryMetrics.builder().register(registry);
@@ -33,8 +40,20 @@ public final class MetricsPage {
         registry.register(collector);
     }
 
+    /** Adds series that may be too many to hold in memory. */
+    public void addStreamed(Consumer<MetricSink> series) {
+        streamed.add(series);
+    }
+
     /** Writes the present values. The stream stays open. */
     public void write(OutputStream out) throws IOException {
         PrometheusTextFormatWriter.create().write(out, registry.scrape());
+        var sink = new TextSink(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        try {
+            streamed.forEach(series -> series.accept(sink));
+            sink.flush();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 }

@@ -15,6 +15,7 @@ export { Code, Command, JsonView } from './code.js';
 export { ActionButton, ActionDialog, Dialog } from './dialog.js';
 export { Checkbox, Field, SearchBox, Segmented, SelectField, TextField } from './fields.js';
 export { Properties, shown, Sparkline, Tile, Tiles } from './figures.js';
+export { ConnectorHistory, NodeHistory } from './history.js';
 export { Icon } from './icon.js';
 export { PageHeader, Section, Tabs } from './page.js';
 export { LocalTable, PagedTable } from './paged-table.js';

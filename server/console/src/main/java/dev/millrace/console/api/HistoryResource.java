@@ -1,0 +1,27 @@
+package dev.millrace.console.api;
+
+import dev.millrace.console.history.Figures;
+import dev.millrace.console.history.LastHour;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the last hour of this node, or of a connector or job. */
+@Path("/console/api/history")
+@Produces(MediaType.APPLICATION_JSON)
+public final class HistoryResource {
+
+    private final LastHour lastHour;
+
+    public HistoryResource(LastHour lastHour) {
+        this.lastHour = lastHour;
+    }
+
+    @GET
+    public Figures history(@QueryParam("connector") @Nullable String connector) {
+        return connector == null ? lastHour.node() : lastHour.connector(connector);
+    }
+}

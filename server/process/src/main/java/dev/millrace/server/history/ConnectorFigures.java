@@ -1,0 +1,44 @@
+package dev.millrace.server.history;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Sums the figures that the tasks of each connector and job have last published, on whichever worker they run. */
+final class ConnectorFigures {
+
+    private ConnectorFigures() {}
+
+    /** Reads the worker's memory, and asks no broker. */
+    static Map<String, Map<String, Double>> of(ConnectWorker worker) {
+        Map<String, Map<String, Double>> figures = new HashMap<>();
+        for (String name : worker.connectors()) {
+            try {
+                figures.put(name, of(worker.measuredDetails(name)));
+            } catch (RequestRefusedException e) {
+                if (worker.connectors().contains(name)) { // Otherwise it has just been deleted.
+                    throw e;
+                }
+            }
+        }
+        return figures;
+    }
+
+    private static Map<String, Double> of(StatusDetails details) {
+        double rate = 0;
+        double errors = 0;
+        for (StatusDetails.Part task : details.tasks()) {
+            Activity.Flow flow = task.activity().flow();
+            rate += task.state() == RunState.RUNNING ? flow.recordsPerSecond() : 0;
+            errors += flow.failedRecords();
+        }
+        Long lag = details.lag();
+        return lag == null
+                ? Map.of("rate", rate, "errors", errors)
+                : Map.of("rate", rate, "errors", errors, "lag", lag.doubleValue());
+    }
+}

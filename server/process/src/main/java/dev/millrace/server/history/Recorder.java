@@ -1,0 +1,78 @@
+package dev.millrace.server.history;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.server.history.Timeline.Samples;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Samples the main figures on a thread of its own, and keeps those of the last hour. Thread-safe. */
+public final class Recorder implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
+    private static final int INTERVAL_SECONDS = 5;
+    private static final int SAMPLES = 3600 / INTERVAL_SECONDS;
+    private static final String NODE = "node";
+
+    /** Each takes 9 KB. */
+    private static final int CONNECTORS_MAX = 1_000;
+
+    private final Timeline node = new Timeline(SAMPLES, 1);
+    private final Timeline connectors = new Timeline(SAMPLES, CONNECTORS_MAX);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Supplier<Optional<ConnectWorker>> worker;
+
+    /** @param worker returns the worker if it runs, and does not start it */
+    public Recorder(Supplier<Optional<ConnectWorker>> worker) {
+        this.worker = worker;
+    }
+
+    public void start() {
+        var thread = new Thread(this::run, "millrace-history");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run() {
+        var figures = new NodeFigures();
+        try {
+            do {
+                sample(figures);
+            } while (!closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sample(NodeFigures figures) {
+        try {
+            long nowMs = System.currentTimeMillis();
+            node.add(nowMs, Map.of(NODE, figures.measure(System.nanoTime())));
+            Optional<ConnectWorker> running = worker.get();
+            if (running.isPresent()) {
+                connectors.add(nowMs, ConnectorFigures.of(running.get()));
+            }
+        } catch (RuntimeException e) {
+            if (closed.getCount() > 0) {
+                LOG.warn("A sample of the last hour is missing: error={}", e.toString());
+            }
+        }
+    }
+
+    public Samples node() {
+        return node.of(NODE);
+    }
+
+    public Samples connector(String name) {
+        return connectors.of(name);
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

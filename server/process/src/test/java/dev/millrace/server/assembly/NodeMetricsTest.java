@@ -1,0 +1,89 @@
+package dev.millrace.server.assembly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The route {@code /metrics} on each kind of node. */
+@Tag("long")
+class NodeMetricsTest {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    private final Map<String, String> settings = new HashMap<>(Map.of(
+            "listeners", "PLAINTEXT://127.0.0.1:0",
+            "http.listeners", "http://127.0.0.1:0",
+            "offsets.topic.num.partitions", "1"));
+
+    @BeforeEach
+    void chooseFolder(@TempDir Path folder) {
+        settings.put("log.dirs", folder.toString());
+    }
+
+    private MillraceServer start(Map<String, String> overrides) {
+        return MillraceServer.start(ServerConfig.of(settings, overrides));
+    }
+
+    private static HttpResponse<String> get(MillraceServer server, String path, String... headers) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(server.httpAddress().orElseThrow() + path));
+        return HTTP.send(
+                (headers.length == 0 ? request : request.headers(headers)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void a_broker_serves_metrics_and_the_console_and_so_does_a_registry() throws Exception {
+        try (MillraceServer broker = start(Map.of("process.roles", "broker,controller"));
+                MillraceServer registry =
+                        start(Map.of("process.roles", "schemas", "bootstrap.servers", broker.bootstrapServers()))) {
+            assertThat(get(broker, "/metrics").body()).contains("\nkafka_network_");
+            assertThat(get(broker, "/console/").statusCode()).isEqualTo(200);
+            assertThat(get(broker, "/subjects").body()).contains("404", "add connect to process.roles");
+            assertThat(broker.schemaRegistryUrl()).isEmpty();
+            assertThat(get(registry, "/metrics").body())
+                    .contains("\njvm_threads_current ")
+                    .doesNotContain("kafka_network_");
+        }
+    }
+
+    @Test
+    void the_login_of_a_rest_extension_guards_the_metrics() throws Exception {
+        try (MillraceServer server = start(Map.of(
+                        "connect.rest.extension.classes",
+                        TokenExtension.class.getName(),
+                        "connect.plugin.discovery",
+                        "service_load"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            assertThat(get(server, "/metrics").statusCode()).isEqualTo(401);
+            assertThat(get(server, "/metrics", "Token", "any").body()).contains("\nkafka_network_");
+            assertThat(admin.listTopics().names().get()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_broker_starts_although_its_http_port_is_in_use() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                MillraceServer server = start(Map.of(
+                        "process.roles",
+                        "broker,controller",
+                        "http.listeners",
+                        "http://127.0.0.1:" + taken.getLocalPort()))) {
+            assertThat(server.httpAddress()).isEmpty();
+        }
+    }
+}
