@@ -26,19 +26,23 @@ record ClusterFolder(Path path) {
         var stored = new Properties();
         try {
             stored.load(new StringReader(Files.readString(file)));
-            boolean workers = stored.containsKey(portKey(true));
-            String httpPort = stored.getProperty(portKey(workers));
+            HttpPorts http = null;
+            for (HttpPorts.Kind kind : HttpPorts.Kind.values()) {
+                if (stored.containsKey(portKey(kind))) {
+                    http = new HttpPorts(Integer.parseInt(stored.getProperty(portKey(kind))), kind);
+                }
+            }
             return Optional.of(new ClusterLayout(
                     Integer.parseInt(stored.getProperty("nodes", "")),
                     Integer.parseInt(stored.getProperty("base.port", "")),
-                    httpPort == null ? null : new HttpPorts(Integer.parseInt(httpPort), workers)));
+                    http));
         } catch (IllegalArgumentException e) {
             throw new UserError(file + " is damaged: expected the lines nodes=NUMBER and base.port=PORT", e);
         }
     }
 
-    private static String portKey(boolean workers) {
-        return HttpPorts.word(workers) + ".port";
+    private static String portKey(HttpPorts.Kind kind) {
+        return kind.word() + ".port";
     }
 
     ClusterLayout requireLayout() throws IOException {
@@ -60,7 +64,7 @@ record ClusterFolder(Path path) {
     void store(ClusterLayout layout) throws IOException {
         if (layout().isEmpty()) {
             HttpPorts http = layout.http();
-            String httpPort = http == null ? "" : portKey(http.workers()) + "=" + http.first() + "\n";
+            String httpPort = http == null ? "" : portKey(http.kind()) + "=" + http.first() + "\n";
             Files.writeString(
                     path.resolve(LAYOUT),
                     "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + httpPort);

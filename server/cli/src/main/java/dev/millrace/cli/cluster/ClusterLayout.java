@@ -2,6 +2,7 @@ package dev.millrace.cli.cluster;
 
 import dev.millrace.server.UserError;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the roles, ports and settings of a cluster on one machine. Each node has two consecutive ports.
  *
- * @param http null for brokers without a schema registry and a worker
+ * @param http null for nodes without HTTP
  */
 record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
 
@@ -18,6 +19,7 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
     private static final String HOST = "127.0.0.1";
     private static final int VOTERS_MAX = 5;
     private static final int REPLICAS_MAX = 3;
+    private static final int HTTP_DISTANCE = 9404 - 9092;
     private static final int PORT_MAX = 65_535;
 
     ClusterLayout {
@@ -51,10 +53,31 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
         return isVoter(id) ? List.of(brokerPort(id), controllerPort(id)) : List.of(brokerPort(id));
     }
 
-    /** Returns the URLs of all nodes, separated by commas; null for none. */
+    /** Returns the URLs of all nodes, separated by commas; null unless they are of one of these kinds. */
     @Nullable
-    String urls() {
-        return http == null ? null : ids().stream().map(id -> url(http, id)).collect(Collectors.joining(","));
+    String urls(HttpPorts.Kind... kinds) {
+        return http == null || !List.of(kinds).contains(http.kind())
+                ? null
+                : ids().stream().map(id -> url(http, id)).collect(Collectors.joining(","));
+    }
+
+    /** Returns null for a node without HTTP. */
+    @Nullable
+    String url(int id) {
+        return http == null ? null : url(http, id);
+    }
+
+    /**
+     * Adds the first run of free HTTP ports from 9404 on, the port of Strimzi's metrics. The run moves with the base port, so
+     * that clusters side by side don't meet. Adds nothing if no run is left.
+     */
+    ClusterLayout withDefaultHttp(IntPredicate isFree) {
+        for (int first = basePort + Math.max(HTTP_DISTANCE, 2 * nodes); first + nodes - 1 <= PORT_MAX; first++) {
+            if (IntStream.range(first, first + nodes).allMatch(isFree)) {
+                return new ClusterLayout(nodes, basePort, new HttpPorts(first, HttpPorts.Kind.HTTP));
+            }
+        }
+        return this;
     }
 
     private static String url(HttpPorts http, int id) {
@@ -78,7 +101,7 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
                 "# Further settings may be added. They apply from the node's next start.",
                 "node.id=" + id,
                 "process.roles=" + (isVoter(id) ? "broker,controller" : "broker")
-                        + (http == null ? "" : "," + http.role() + "\nhttp.listeners=" + url(http, id)),
+                        + (http == null ? "" : http.furtherRoles() + "\nhttp.listeners=" + url(http, id)),
                 "listeners=PLAINTEXT://" + address(id) + (isVoter(id) ? ",CONTROLLER://" + controllerAddress(id) : ""),
                 "controller.quorum.bootstrap.servers="
                         + ids().stream()

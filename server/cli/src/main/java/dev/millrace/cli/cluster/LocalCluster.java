@@ -34,7 +34,7 @@ public final class LocalCluster {
      *
      * @param nodes null for the number of the existing cluster, or the default
      * @param basePort null for the port of the existing cluster, or the default
-     * @param http null for those of the existing cluster, or none
+     * @param http null for those of the existing cluster, or the default
      */
     public Report start(Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http)
             throws IOException, InterruptedException {
@@ -67,13 +67,15 @@ public final class LocalCluster {
                 http == null ? known.http() : http);
         if (stored.isPresent() && http != null && !http.equals(known.http())) {
             throw new UserError(http.option() + " is for a new cluster: in the server.properties of each node in "
-                    + folder.path() + ", add " + http.role() + " to process.roles and set http.listeners");
+                    + folder.path() + ", " + http.remedy());
         }
         if (stored.isPresent() && !wanted.equals(known)) {
             throw new UserError("the cluster in " + folder.path() + " has -n " + known.nodes() + " and --base-port "
                     + known.basePort() + ": keep them, or name another folder with --data");
         }
-        return wanted;
+        return stored.isEmpty() && http == null
+                ? wanted.withDefaultHttp(port -> obstacle(port).isEmpty())
+                : wanted;
     }
 
     /** Returns the stopped nodes, and checks their ports. */
@@ -93,13 +95,21 @@ public final class LocalCluster {
     }
 
     private static void requireFree(int id, int port, String option) {
+        obstacle(port).ifPresent(cause -> {
+            throw new UserError(
+                    "port " + port + " of node " + id + " can't be used (" + cause.getMessage()
+                            + "): free it, or give a new cluster another " + option,
+                    cause);
+        });
+    }
+
+    /** Returns why a node could not listen on the port; nothing if it is free. */
+    private static Optional<IOException> obstacle(int port) {
         try (var socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return Optional.empty();
         } catch (IOException e) {
-            throw new UserError(
-                    "port " + port + " of node " + id + " can't be used (" + e.getMessage()
-                            + "): free it, or give a new cluster another " + option,
-                    e);
+            return Optional.of(e);
         }
     }
 
@@ -161,17 +171,15 @@ public final class LocalCluster {
             members.add(new LocalReport.Member(
                     id,
                     layout.address(id),
+                    layout.url(id),
                     node.process().map(ProcessHandle::pid).orElse(null),
                     node.log().toString()));
         }
         return new LocalReport(
                 folder.path().toString(),
                 layout.bootstrapServers(),
-                layout.urls(),
-                Optional.ofNullable(layout.http())
-                        .filter(HttpPorts::workers)
-                        .map(http -> layout.urls())
-                        .orElse(null),
+                layout.urls(HttpPorts.Kind.WORKERS, HttpPorts.Kind.SCHEMAS),
+                layout.urls(HttpPorts.Kind.WORKERS),
                 members);
     }
 }

@@ -3,6 +3,8 @@ package dev.millrace.cli.cluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.cli.TextTable;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,19 @@ record LocalReport(
         List<Member> nodes)
         implements Report {
 
-    /** @param pid null for a stopped node */
-    record Member(int id, String address, @Nullable Long pid, String log) {}
+    /**
+     * @param http the URL of its console and metrics; null for none
+     * @param pid null for a stopped node
+     */
+    record Member(
+            int id,
+            String address,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String http,
+
+            @Nullable Long pid,
+            String log) {}
 
     @Override
     public List<String> lines() {
@@ -36,9 +49,11 @@ record LocalReport(
                     node.pid() == null ? "stopped" : node.pid().toString(),
                     node.log()));
         }
+        String urls = nodes.stream().map(Member::http).filter(Objects::nonNull).collect(Collectors.joining(","));
+        String http = urls.isEmpty() ? "" : "\nconsole and /metrics " + urls;
         String registry = schemaRegistryUrl == null ? "" : "\nschema registry " + schemaRegistryUrl;
         return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers
-                        + registry + (workerUrls == null ? "" : "\nworkers " + workerUrls))
+                        + registry + (workerUrls == null ? "" : "\nworkers " + workerUrls) + http)
                 .lines()
                 .toList();
     }

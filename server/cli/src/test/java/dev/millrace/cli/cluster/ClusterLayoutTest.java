@@ -38,13 +38,30 @@ class ClusterLayoutTest {
     @ParameterizedTest
     @ValueSource(ints = {40_998, 41_005, 65_534})
     void refuses_ports_for_schemas_that_are_taken_or_too_high(int port) {
-        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, new HttpPorts(port, false)))
+        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, new HttpPorts(port, HttpPorts.Kind.SCHEMAS)))
                 .hasMessageStartingWith("--schemas-port " + port);
     }
 
     @Test
+    void gives_each_broker_the_next_free_port_for_http() {
+        ClusterLayout layout = ClusterLayout.DEFAULT.withDefaultHttp(port -> port != 9405);
+
+        assertThat(layout.settings(2).lines())
+                .contains("process.roles=broker,controller", "http.listeners=http://127.0.0.1:9407");
+        assertThat(layout.urls(HttpPorts.Kind.WORKERS, HttpPorts.Kind.SCHEMAS)).isNull();
+    }
+
+    @Test
+    void does_without_http_at_the_end_of_the_ports() {
+        assertThat(new ClusterLayout(3, 65_530, null)
+                        .withDefaultHttp(port -> true)
+                        .http())
+                .isNull();
+    }
+
+    @Test
     void gives_each_node_a_worker_on_request() {
-        assertThat(new ClusterLayout(3, 41_000, new HttpPorts(42_000, true))
+        assertThat(new ClusterLayout(3, 41_000, new HttpPorts(42_000, HttpPorts.Kind.WORKERS))
                         .settings(2)
                         .lines())
                 .contains("process.roles=broker,controller,connect", "http.listeners=http://127.0.0.1:42001");

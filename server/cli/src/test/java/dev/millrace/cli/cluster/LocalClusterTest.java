@@ -22,6 +22,7 @@ class LocalClusterTest {
 
     private final List<String> progress = new ArrayList<>();
     private final int port = FreePorts.firstOf(4);
+    private final HttpPorts http = new HttpPorts(FreePorts.firstOf(2), HttpPorts.Kind.HTTP);
     private String script = "echo 'WARNING Waiting to find the cluster'; echo 'millrace ready'; exec sleep 600";
 
     private Path data() {
@@ -35,7 +36,7 @@ class LocalClusterTest {
     private void start(int nodes) throws Exception {
         Path launcher = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + script + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        cluster().start(launcher, nodes, port, null);
+        cluster().start(launcher, nodes, port, http);
     }
 
     @AfterEach
@@ -78,8 +79,8 @@ class LocalClusterTest {
     void refuses_a_port_for_schemas_for_an_existing_cluster() throws Exception {
         start(1);
 
-        assertThatThrownBy(
-                        () -> cluster().start(folder.resolve("launcher"), null, null, new HttpPorts(port + 2, false)))
+        assertThatThrownBy(() -> cluster()
+                        .start(folder.resolve("launcher"), null, null, new HttpPorts(port + 2, HttpPorts.Kind.SCHEMAS)))
                 .hasMessageContainingAll("--schemas-port is for a new cluster", "process.roles");
     }
 

@@ -75,7 +75,7 @@ class SchemaRegistryClusterTest {
 
     private LocalReport startStoppedNodes() throws IOException, InterruptedException {
         return (LocalReport) new LocalCluster(folder.resolve("cluster"), line -> {})
-                .start(folder.resolve("launcher"), NODES.size(), port, new HttpPorts(port + 6, false));
+                .start(folder.resolve("launcher"), NODES.size(), port, new HttpPorts(port + 6, HttpPorts.Kind.SCHEMAS));
     }
 
     private LocalNode node(int id) {

@@ -48,7 +48,12 @@ public final class ClusterStartCommand extends ClusterCommand {
                                         Command.valued(
                                                 "schemas-port",
                                                 "PORT",
-                                                "Runs the schema registry on each node of a new cluster, from this port on, such as 8081.")));
+                                                "Runs the schema registry on each node of a new cluster, from this port on, such as 8081."))
+                                .addOption(
+                                        Command.valued(
+                                                "http-port",
+                                                "PORT",
+                                                "Serves only the console and /metrics on each node of a new cluster, from this port on. Default: 9404.")));
     }
 
     @Override
@@ -56,13 +61,18 @@ public final class ClusterStartCommand extends ClusterCommand {
             throws UsageException, IOException, InterruptedException {
         Path launcher = Path.of(System.getProperty("millrace.home", "."), "bin", "millrace")
                 .toAbsolutePath();
-        boolean workers = invocation.has("workers-port");
-        Optional<Integer> httpPort = invocation.number(workers ? "workers-port" : "schemas-port", 1);
+        HttpPorts http = null;
+        for (HttpPorts.Kind kind : HttpPorts.Kind.values()) {
+            Optional<Integer> port = invocation.number(kind.word() + "-port", 1);
+            if (port.isPresent()) {
+                http = new HttpPorts(port.get(), kind);
+            }
+        }
         return local(invocation, progress)
                 .start(
                         launcher,
                         invocation.number("nodes", 1).orElse(null),
                         invocation.number("base-port", 1).orElse(null),
-                        httpPort.map(port -> new HttpPorts(port, workers)).orElse(null));
+                        http);
     }
 }
