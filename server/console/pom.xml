@@ -24,6 +24,10 @@
       <artifactId>millrace-avro-serde</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-values</artifactId>
+    </dependency>
+    <dependency>
       <groupId>jakarta.ws.rs</groupId>
       <artifactId>jakarta.ws.rs-api</artifactId>
     </dependency>
@@ -74,6 +78,17 @@
       <artifactId>uplot</artifactId>
       <version>1.6.30</version>
       <scope>runtime</scope>
+    </dependency>
+    <!-- A server loads these two as plugins. -->
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-avro-converter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-transforms</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.schemas.client.HttpTransport.Answer;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -95,7 +94,7 @@ final class HttpRegistry implements Registry {
                 references);
     }
 
-    private static RegistryRefusedException refusal(Answer answer, String request) {
+    static RegistryRefusedException refusal(Answer answer, String request) {
         String remedy =
                 switch (answer.status()) {
                     case 401 ->
@@ -114,7 +113,7 @@ final class HttpRegistry implements Registry {
                 answer.status() == 409);
     }
 
-    private static JsonNode json(Answer answer) {
+    static JsonNode json(Answer answer) {
         try {
             return JSON.readTree(answer.body());
         } catch (IOException e) {
@@ -124,7 +123,7 @@ final class HttpRegistry implements Registry {
     }
 
     private static String path(String subject) {
-        return "/subjects/" + URLEncoder.encode(subject, UTF_8).replace("+", "%20");
+        return "/subjects/" + RegistryRequests.encode(subject);
     }
 
     private static byte[] body(String schema) {

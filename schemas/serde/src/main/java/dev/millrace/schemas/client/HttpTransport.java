@@ -64,9 +64,13 @@ final class HttpTransport {
 
     /** Sends a GET, or a POST if there is a body. All requests of a client are idempotent. */
     Answer send(String path, byte @Nullable [] body) {
+        return send(body == null ? "GET" : "POST", path, body);
+    }
+
+    Answer send(String method, String path, byte @Nullable [] body) {
         for (int retries = 0; ; retries++) {
             try {
-                return sendToAny(path, body);
+                return sendToAny(method, path, body);
             } catch (RegistryUnavailableException e) {
                 if (retries >= config.getInt(RegistryConfig.RETRIES) || !pause(retries)) {
                     throw e;
@@ -75,12 +79,12 @@ final class HttpTransport {
         }
     }
 
-    private Answer sendToAny(String path, byte @Nullable [] body) {
+    private Answer sendToAny(String method, String path, byte @Nullable [] body) {
         int first = preferred;
         for (int tried = 0; ; tried++) {
             int index = (first + tried) % urls.size();
             try {
-                Answer answer = sendTo(urls.get(index), path, body);
+                Answer answer = sendTo(urls.get(index), method, path, body);
                 preferred = index;
                 return answer;
             } catch (RegistryUnavailableException e) {
@@ -91,10 +95,10 @@ final class HttpTransport {
         }
     }
 
-    private Answer sendTo(RegistryUrl url, String path, byte @Nullable [] body) {
+    private Answer sendTo(RegistryUrl url, String method, String path, byte @Nullable [] body) {
         Answer answer;
         try {
-            answer = exchange(url, open(url, path), body);
+            answer = exchange(url, open(url, method, path), body);
         } catch (IOException e) {
             if (e.getCause() instanceof CertificateException) {
                 throw new RegistryRefusedException(
@@ -110,7 +114,7 @@ final class HttpTransport {
         return answer;
     }
 
-    private HttpURLConnection open(RegistryUrl url, String path) throws IOException {
+    private HttpURLConnection open(RegistryUrl url, String method, String path) throws IOException {
         URL target = url.resolve(path);
         String proxyHost = config.getString(RegistryConfig.PROXY_HOST);
         int proxyPort = config.getInt(RegistryConfig.PROXY_PORT);
@@ -122,6 +126,7 @@ final class HttpTransport {
         if (tls != null && connection instanceof HttpsURLConnection secure) {
             tls.applyTo(secure);
         }
+        connection.setRequestMethod(method);
         connection.setConnectTimeout(config.getInt(RegistryConfig.CONNECT_TIMEOUT_MS));
         connection.setReadTimeout(config.getInt(RegistryConfig.READ_TIMEOUT_MS));
         // A redirect would turn a POST into a GET, and could take the login to another host.

@@ -30,7 +30,7 @@ public final class WireFormat {
     }
 
     /** Returns the length of the tag at the start of the bytes, or 0 if there is none. */
-    static int tagLength(byte[] bytes) {
+    public static int tagLength(byte[] bytes) {
         if (bytes.length >= PREFIX_BYTES && bytes[0] == 0) {
             return PREFIX_BYTES;
         }
@@ -38,7 +38,7 @@ public final class WireFormat {
     }
 
     /** Returns the id of a tag as an {@link Integer}, or its GUID as a {@link UUID}. */
-    static Object name(byte[] tag) {
+    public static Object name(byte[] tag) {
         ByteBuffer buffer = ByteBuffer.wrap(tag);
         return buffer.get() == 0 ? Integer.valueOf(buffer.getInt()) : new UUID(buffer.getLong(), buffer.getLong());
     }

@@ -1,0 +1,139 @@
+package dev.millrace.console.records;
+
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.records.format.Codecs;
+import dev.millrace.console.records.format.Draft;
+import dev.millrace.console.records.format.RecordDecoder;
+import dev.millrace.console.records.format.RecordLines;
+import dev.millrace.console.records.format.ShownRecord;
+import dev.millrace.console.records.read.ConsumerPool;
+import dev.millrace.console.records.read.RecordFilter;
+import dev.millrace.console.records.read.Scan;
+import dev.millrace.console.records.read.Start;
+import dev.millrace.console.schemas.Subjects;
+import dev.millrace.schemas.client.RegistryConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the pages' requests for records. It keeps nothing about a reader between two requests. Any thread. */
+public final class Records implements AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * One page of a search.
+     *
+     * @param failed the records on which the filter has failed
+     * @param passed the offsets that this page has covered
+     * @param remaining the offsets that are left
+     * @param cursor null when none are left
+     * @param partitions the partitions of the topic
+     */
+    public record Found(
+            List<ShownRecord> records,
+            List<String> lines,
+            long examined,
+            long failed,
+            @Nullable String failure,
+            long passed,
+            long remaining,
+            @Nullable String cursor,
+            String ends,
+            int partitions) {}
+
+    private final ConsoleContext context;
+    private final Codecs codecs;
+    private final ConsumerPool consumers;
+
+    public Records(ConsoleContext context) {
+        this.context = context;
+        this.codecs = new Codecs(context.schemaRegistryUrl()
+                .map(url -> Subjects.clientSettings(Map.of(RegistryConfig.URL, url)))
+                .orElse(Map.of()));
+        this.consumers = new ConsumerPool(own -> {
+            Map<String, Object> settings = context.consumerSettings();
+            settings.putAll(own);
+            return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        });
+    }
+
+    public Found search(String topic, Search search) {
+        Search.View view = search.view();
+        RecordDecoder decoder = codecs.decoder(view.keyFormat(), view.valueFormat());
+        var query = new Scan.Query(
+                topic,
+                search.partition(),
+                RecordFilter.of(search.key(), search.filter(), decoder, codecs),
+                search.pageSize());
+        Start start = search.start(Instant.now());
+        return consumers.use(view.uncommitted(), consumer -> {
+            Scan scan = scan(consumer, query, start);
+            Scan.Page page = scan.next(query.pageSize());
+            Stream<ShownRecord> shown = page.records().stream().map(decoder::show);
+            return new Found(
+                    search.lines() ? List.of() : shown.map(ShownRecord::preview).toList(),
+                    search.lines()
+                            ? shown.map(record -> RecordLines.write(topic, record))
+                                    .toList()
+                            : List.of(),
+                    page.tally().examined(),
+                    page.tally().failed(),
+                    page.tally().firstFailure(),
+                    scan.size() - scan.remaining(),
+                    scan.remaining(),
+                    scan.cursor(),
+                    scan.ends(),
+                    scan.partitions());
+        });
+    }
+
+    /** Returns a whole record. */
+    public ShownRecord one(String topic, int partition, long offset, Search.View view) {
+        var query = new Scan.Query(topic, partition, record -> true, 1);
+        List<ConsumerRecord<byte[], byte[]>> found =
+                consumers.use(view.uncommitted(), consumer -> scan(consumer, query, new Start.AtOffset(offset))
+                        .next(1)
+                        .records());
+        if (found.isEmpty() || found.get(0).offset() != offset) {
+            throw RequestRefusedException.notFound(
+                    "partition " + partition + " of topic " + topic + " has no record at offset " + offset
+                            + ": it is deleted, compacted away, not committed, or not written yet");
+        }
+        return codecs.decoder(view.keyFormat(), view.valueFormat()).show(found.get(0));
+    }
+
+    /** Sends a record with a producer of its own, so that none stays open. */
+    public RecordMetadata send(String topic, Draft draft) throws ExecutionException, InterruptedException {
+        Partitions partitions = consumers.use(false, consumer -> Partitions.of(consumer, topic, TIMEOUT));
+        Map<String, Object> settings = context.producerSettings();
+        settings.putAll(Sender.settings(TIMEOUT));
+        var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        try (var sender = new Sender(producer, partitions, codecs.encoder(topic))) {
+            return sender.send(sender.prepare(draft)).get();
+        }
+    }
+
+    private static Scan scan(Consumer<byte[], byte[]> consumer, Scan.Query query, Start start) {
+        return new Scan(consumer, query, start, TIMEOUT, Time.SYSTEM::hiResClockMs);
+    }
+
+    @Override
+    public void close() {
+        consumers.close();
+        codecs.close();
+    }
+}
