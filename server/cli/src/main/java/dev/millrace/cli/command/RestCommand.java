@@ -5,7 +5,7 @@ import org.apache.commons.cli.Options;
 
 /** A command that calls a worker's REST API. */
 public abstract class RestCommand extends ResultCommand {
-    private static final String DEFAULT_URL = "http://127.0.0.1:8083";
+    static final String DEFAULT_URL = "http://127.0.0.1:8083";
 
     protected abstract Result run(Invocation invocation, RestClient client) throws Exception;
 
@@ -18,7 +18,11 @@ public abstract class RestCommand extends ResultCommand {
 
     @Override
     protected final Result run(Invocation invocation) throws Exception {
-        String url = invocation.value("url").orElse(System.getenv().getOrDefault("MILLRACE_URL", DEFAULT_URL));
+        String url = invocation.value("url").orElseGet(RestCommand::defaultUrl);
         return run(invocation, new RestClient(url));
+    }
+
+    static String defaultUrl() {
+        return System.getenv().getOrDefault("MILLRACE_URL", DEFAULT_URL);
     }
 }

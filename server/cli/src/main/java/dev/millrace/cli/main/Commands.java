@@ -31,6 +31,15 @@ import dev.millrace.cli.command.pipeline.RunCommand;
 import dev.millrace.cli.command.pipeline.TestCommand;
 import dev.millrace.cli.command.plugin.PluginInstallCommand;
 import dev.millrace.cli.command.plugin.PluginListCommand;
+import dev.millrace.cli.command.records.ProduceCommand;
+import dev.millrace.cli.command.records.TailCommand;
+import dev.millrace.cli.command.schemas.SchemasCompatibilityCommand;
+import dev.millrace.cli.command.schemas.SchemasDeleteCommand;
+import dev.millrace.cli.command.schemas.SchemasDiffCommand;
+import dev.millrace.cli.command.schemas.SchemasListCommand;
+import dev.millrace.cli.command.schemas.SchemasRegisterCommand;
+import dev.millrace.cli.command.schemas.SchemasShowCommand;
+import dev.millrace.cli.command.schemas.SchemasVersionsCommand;
 import dev.millrace.cli.command.server.ServerCommand;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
@@ -81,10 +90,20 @@ final class Commands {
                         new DlqListCommand(),
                         new DlqShowCommand(),
                         new DlqReplayCommand()),
-                Task.of("Data", "read and write records"),
+                Task.of("Data", "read and write records", new TailCommand(), new ProduceCommand()),
                 Task.of("Data", "manage topics"),
                 Task.of("Data", "manage consumer groups"),
-                Task.of("Data", "see schemas"),
+                Task.of(
+                        "Data",
+                        "manage schemas",
+                        new SchemasListCommand("schemas"),
+                        new SchemasListCommand("schemas list"),
+                        new SchemasShowCommand(),
+                        new SchemasVersionsCommand(),
+                        new SchemasDiffCommand(),
+                        new SchemasRegisterCommand(),
+                        new SchemasCompatibilityCommand(),
+                        new SchemasDeleteCommand()),
                 Task.of("Set up", "start a server", new ServerCommand()),
                 Task.of(
                         "Set up",

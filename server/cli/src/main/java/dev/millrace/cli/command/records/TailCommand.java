@@ -1,0 +1,126 @@
+package dev.millrace.cli.command.records;
+
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.records.format.Codecs;
+import dev.millrace.console.records.format.RecordDecoder;
+import dev.millrace.console.records.read.RecordFilter;
+import dev.millrace.console.records.read.Scan;
+import dev.millrace.console.records.read.Start;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.OptionGroup;
+import org.apache.commons.cli.Options;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/** {@code millrace tail}: prints the records of a topic. */
+public final class TailCommand implements Command {
+
+    private static final int LAST = 10;
+    private static final int PAGE_SIZE = 5_000;
+
+    @Override
+    public String name() {
+        return "tail";
+    }
+
+    @Override
+    public String arguments() {
+        return "TOPIC";
+    }
+
+    @Override
+    public String description() {
+        return "Prints the last records of a topic, follows it, or searches it. Decodes Avro, JSON, text and numbers.";
+    }
+
+    @Override
+    public Options options() {
+        Options options = new Options()
+                .addOptionGroup(new OptionGroup()
+                        .addOption(Option.builder("n")
+                                .longOpt("last")
+                                .hasArg()
+                                .argName("COUNT")
+                                .desc("Start with the last records that match. Default: " + LAST + ".")
+                                .get())
+                        .addOption(Command.flag("from-beginning", "Start with the oldest record."))
+                        .addOption(Command.valued("from-offset", "OFFSET", "Start at this offset in each partition."))
+                        .addOption(Command.valued(
+                                "from-time",
+                                "TIME",
+                                "Start at a time, such as 2026-03-01T12:00:00Z, or an age such as 15m.")))
+                .addOption(Option.builder("f")
+                        .longOpt("follow")
+                        .desc("Go on with new records.")
+                        .get())
+                .addOption(Command.valued("limit", "COUNT", "End after this many records."))
+                .addOption(Command.valued("partition", "NUMBER", "Read only this partition."))
+                .addOption(Command.valued("key", "KEY", "Only the records with this key."))
+                .addOption(Command.valued(
+                        "filter", "CEL", "Only the records for which this holds, such as 'value.amount > 100'."))
+                .addOption(Command.flag("uncommitted", "Also the records of open and aborted transactions."))
+                .addOption(Command.valued("output", "FORMAT", "text, or json for JSON Lines. Default: text."));
+        return TopicAccess.addOptions(options);
+    }
+
+    @Override
+    public int execute(Invocation invocation) throws Exception {
+        String topic = invocation.requiredArgument("TOPIC");
+        boolean json = invocation.wantsJson();
+        boolean follows = invocation.has("follow");
+        Integer partition = invocation.number("partition", 0).orElse(null);
+        Optional<Integer> limit = invocation.number("limit", 1);
+        int last = invocation
+                .number("last", 0)
+                .orElse(limit.map(count -> follows ? Math.min(count, LAST) : count)
+                        .orElse(LAST));
+        Start start = start(invocation);
+        var access = new TopicAccess(invocation);
+        try (var codecs = new Codecs(access.registrySettings())) {
+            RecordDecoder decoder = codecs.decoder(access.keyFormat(), access.valueFormat());
+            Predicate<ConsumerRecord<byte[], byte[]>> filter = RecordFilter.of(
+                    invocation.value("key").orElse(null),
+                    invocation.value("filter").orElse(null),
+                    decoder,
+                    codecs);
+            // A partition that is followed may reach the offset later.
+            long offsetMin = start instanceof Start.AtOffset at ? at.offset() : 0;
+            var query = new Scan.Query(
+                    topic,
+                    partition,
+                    record -> record.offset() >= offsetMin && filter.test(record),
+                    start instanceof Start.Newest && !follows ? Math.max(1, Math.min(last, PAGE_SIZE)) : PAGE_SIZE);
+            var output = new RecordOutput(
+                    invocation.out(), decoder, json, limit.map(Long::valueOf).orElse(Long.MAX_VALUE));
+            return access.withConsumer(invocation.has("uncommitted"), consumer -> {
+                new Tail(consumer, query, output, new TailNotes(invocation::progress)).run(start, last, follows);
+                return 0;
+            });
+        }
+    }
+
+    private static Start start(Invocation invocation) throws UsageException {
+        Optional<String> offset = invocation.value("from-offset");
+        if (offset.isPresent()) {
+            if (!offset.get().matches("\\d{1,18}")) {
+                throw new UsageException("--from-offset " + offset.get() + ": expected a whole number from 0");
+            }
+            return new Start.AtOffset(Long.parseLong(offset.get()));
+        }
+        Optional<String> time = invocation.value("from-time");
+        if (time.isPresent()) {
+            try {
+                return Start.AtTime.parse(time.get(), Instant.now(), ZoneId.systemDefault());
+            } catch (RequestRefusedException e) {
+                throw new UsageException("--from-time " + e.getMessage());
+            }
+        }
+        return invocation.has("from-beginning") ? new Start.AtOffset(0) : new Start.Newest();
+    }
+}

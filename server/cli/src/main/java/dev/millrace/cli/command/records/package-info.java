@@ -1,0 +1,2 @@
+/** Owns {@code millrace tail} and {@code millrace produce}. */
+package dev.millrace.cli.command.records;

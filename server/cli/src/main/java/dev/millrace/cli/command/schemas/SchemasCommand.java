@@ -1,0 +1,52 @@
+package dev.millrace.cli.command.schemas;
+
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.RegistryOptions;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.ResultCommand;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.console.schemas.Subjects;
+import dev.millrace.schemas.client.Registry;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.cli.Options;
+
+/** A command that calls a schema registry. */
+abstract class SchemasCommand extends ResultCommand {
+
+    abstract Result run(Invocation invocation, Subjects subjects) throws UsageException;
+
+    @Override
+    protected Options ownOptions() {
+        return new Options();
+    }
+
+    @Override
+    public final Options options() {
+        return super.options().addOption(RegistryOptions.url());
+    }
+
+    @Override
+    protected final Result run(Invocation invocation) throws UsageException {
+        return run(invocation, new Subjects(RegistryOptions.settings(invocation, Map.of())));
+    }
+
+    /** Returns the arguments, of which the first {@code min} are required. */
+    final List<String> arguments(Invocation invocation, int min, int max) throws UsageException {
+        List<String> given = invocation.arguments();
+        if (given.size() > max) {
+            throw new UsageException("one argument too many: " + given.get(max));
+        }
+        if (given.size() < min || given.contains("")) {
+            throw new UsageException("expected " + arguments());
+        }
+        return given;
+    }
+
+    static int version(String text) throws UsageException {
+        if (!text.matches("latest|[1-9]\\d{0,8}")) {
+            throw new UsageException("version " + text + ": expected a number from 1, or latest");
+        }
+        return text.equals("latest") ? Registry.LATEST : Integer.parseInt(text);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.millrace.cli.command.schemas;
+
+import dev.millrace.cli.TextTable;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.console.schemas.Subjects;
+import java.util.List;
+
+/** {@code millrace schemas list}: lists the subjects. */
+public final class SchemasListCommand extends SchemasCommand {
+
+    private final String name;
+
+    /** @param name {@code schemas} alone lists the subjects too */
+    public SchemasListCommand(String name) {
+        this.name = name;
+    }
+
+    /** A subject with its latest version. */
+    record Row(String subject, int version, int id, String type) {}
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String arguments() {
+        return name.contains(" ") ? "[TEXT]" : "";
+    }
+
+    @Override
+    public String description() {
+        return "Lists the subjects of a schema registry, with their latest versions."
+                + (arguments().isEmpty() ? "" : " TEXT is a part of the name.");
+    }
+
+    @Override
+    Result run(Invocation invocation, Subjects subjects) throws UsageException {
+        List<Row> rows = subjects.names(invocation.argument().orElse("")).stream()
+                .flatMap(subject -> subjects.latest(subject).stream())
+                .map(latest -> new Row(latest.subject(), latest.version(), latest.id(), latest.type()))
+                .toList();
+        var table = new TextTable(List.of("subject", "version", "id", "type"));
+        rows.forEach(row ->
+                table.add(List.of(row.subject(), String.valueOf(row.version()), String.valueOf(row.id()), row.type())));
+        return new Result(
+                rows,
+                rows.isEmpty() ? List.of("no subjects") : table.render().lines().toList());
+    }
+}

@@ -1,0 +1,2 @@
+/** Owns {@code millrace schemas} and its subcommands. */
+package dev.millrace.cli.command.schemas;
