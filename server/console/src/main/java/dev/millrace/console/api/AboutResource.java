@@ -11,8 +11,8 @@ import jakarta.ws.rs.core.MediaType;
 @Produces(MediaType.APPLICATION_JSON)
 public final class AboutResource {
 
-    /** The parts that the node has, and the brokers' addresses for commands. */
-    public record About(boolean worker, boolean registry, String bootstrapServers) {}
+    /** The parts that the node has, and the addresses for commands. They have no login. */
+    public record About(boolean worker, boolean registry, String bootstrapServers, String registryUrl) {}
 
     private final ConsoleContext context;
 
@@ -22,6 +22,10 @@ public final class AboutResource {
 
     @GET
     public About about() {
-        return new About(context.hasWorker(), context.schemaRegistryUrl().isPresent(), context.bootstrapServers());
+        return new About(
+                context.hasWorker(),
+                context.schemaRegistryUrl().isPresent(),
+                context.bootstrapServers(),
+                context.schemaRegistryUrl().orElse("").replaceAll("(?<=://)[^,]*@", ""));
     }
 }

@@ -20,6 +20,8 @@ public final class ConsoleResources {
         resources.add(new TopicsResource(context));
         resources.add(new GroupsResource(context));
         resources.add(new NodesResource(context));
+        resources.add(new RecordsResource(context));
+        resources.add(new SchemasResource(context));
         return resources;
     }
 }

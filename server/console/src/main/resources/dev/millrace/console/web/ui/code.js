@@ -30,6 +30,9 @@ function layOut(json) {
   });
 }
 
+/** @param {string} json */
+export const indentJson = json => layOut(json).map(part => part.text).join('');
+
 /** @param {string} text */
 function isJson(text) {
   try {

@@ -1,0 +1,93 @@
+package dev.millrace.console.api;
+
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.records.Records;
+import dev.millrace.console.records.Search;
+import dev.millrace.console.records.format.Draft;
+import dev.millrace.console.records.format.Format;
+import dev.millrace.console.records.format.ShownRecord;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and sends the records of a topic. */
+@Path("/console/api/records")
+@Produces(MediaType.APPLICATION_JSON)
+public final class RecordsResource {
+
+    /** The place of a record that was sent. */
+    public record Sent(int partition, long offset) {}
+
+    private final ConsoleContext context;
+    private @Nullable Records records;
+
+    RecordsResource(ConsoleContext context) {
+        this.context = context;
+    }
+
+    /** Changes nothing. It is a POST because a cursor grows with the partitions, and may not fit a URL. */
+    @POST
+    @Path("search")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Records.Found search(@QueryParam("topic") @Nullable String topic, @Nullable Search search) {
+        return records().search(open(topic), required(search, "the search"));
+    }
+
+    @GET
+    public ShownRecord record(
+            @QueryParam("topic") @Nullable String topic,
+            @QueryParam("partition") @Nullable Integer partition,
+            @QueryParam("offset") @Nullable Long offset,
+            @QueryParam("keyFormat") @Nullable String keyFormat,
+            @QueryParam("valueFormat") @Nullable String valueFormat,
+            @QueryParam("uncommitted") boolean uncommitted) {
+        return records()
+                .one(
+                        open(topic),
+                        required(partition, "partition"),
+                        required(offset, "offset"),
+                        new Search.View(Format.named(keyFormat), Format.named(valueFormat), uncommitted));
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Sent send(@QueryParam("topic") @Nullable String topic, @Nullable Draft draft)
+            throws ExecutionException, InterruptedException {
+        RecordMetadata place = records().send(open(topic), required(draft, "the record"));
+        return new Sent(place.partition(), place.offset());
+    }
+
+    /** No part of these topics can be shown: a filter or another format would reveal what is masked. */
+    private String open(@Nullable String topic) {
+        String name = required(topic, "topic");
+        if (name.startsWith("connect-configs")) {
+            throw new RequestRefusedException(
+                    403,
+                    "Topic " + name
+                            + " holds the connectors' settings with their secrets: open the connectors instead");
+        }
+        return name;
+    }
+
+    static <T> T required(@Nullable T value, String name) {
+        if (value == null) {
+            throw new RequestRefusedException(400, "The request lacks " + name);
+        }
+        return value;
+    }
+
+    private synchronized Records records() {
+        if (records == null) {
+            records = context.closeAtStop(new Records(context));
+        }
+        return records;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.millrace.console.api;
+
+import static dev.millrace.console.api.RecordsResource.required;
+
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.schemas.SchemaDifference;
+import dev.millrace.console.schemas.SchemaVersion;
+import dev.millrace.console.schemas.Subjects;
+import dev.millrace.schemas.client.Registry;
+import dev.millrace.schemas.client.RegistryConfig;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Time;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the node's registry. The page can't call a foreign one itself, and must not get its login. */
+@Path("/console/api/schemas")
+@Produces(MediaType.APPLICATION_JSON)
+public final class SchemasResource {
+
+    private static final int PAGE_SIZE_MAX = 200;
+
+    /** Each row takes a request. A distant registry leaves the last rows with their names alone. */
+    private static final long DETAILS_MS = 700;
+
+    /** A subject with its latest version. */
+    public record Row(
+            String subject,
+            @Nullable Integer version,
+            @Nullable Integer id,
+            @Nullable String type) {}
+
+    /** @param compatibility the level of the registry */
+    public record Listing(List<Row> items, int total, String compatibility) {}
+
+    public record Subject(List<Integer> versions, SchemaVersion shown, Subjects.Compatibility compatibility) {}
+
+    /** @param level null for the level of the registry */
+    public record Level(@Nullable String level) {}
+
+    private final ConsoleContext context;
+    private @Nullable Subjects subjects;
+
+    SchemasResource(ConsoleContext context) {
+        this.context = context;
+    }
+
+    @GET
+    public Listing list(
+            @QueryParam("q") @DefaultValue("") String search,
+            @QueryParam("offset") int offset,
+            @QueryParam("limit") @DefaultValue("50") int limit) {
+        long deadlineMs = Time.SYSTEM.hiResClockMs() + DETAILS_MS;
+        List<String> names = subjects().names(search);
+        List<Row> rows = names.stream()
+                .skip(Math.max(0, offset))
+                .limit(Math.max(0, Math.min(limit, PAGE_SIZE_MAX)))
+                .map(name -> row(
+                        name,
+                        Time.SYSTEM.hiResClockMs() < deadlineMs ? subjects().latest(name) : Optional.empty()))
+                .toList();
+        return new Listing(rows, names.size(), subjects().compatibility(null).level());
+    }
+
+    /** Returns the subjects of a topic's keys and values that exist. */
+    @GET
+    @Path("topic")
+    public List<Row> ofTopic(@QueryParam("topic") @Nullable String topic) {
+        return Stream.of("-value", "-key")
+                .flatMap(part -> subjects().latest(required(topic, "topic") + part).stream())
+                .map(latest -> row(latest.subject(), Optional.of(latest)))
+                .toList();
+    }
+
+    @GET
+    @Path("subject")
+    public Subject subject(
+            @QueryParam("subject") @Nullable String name, @QueryParam("version") @Nullable Integer version) {
+        String subject = required(name, "subject");
+        return new Subject(
+                subjects().versions(subject),
+                subjects().version(subject, version == null ? Registry.LATEST : version),
+                subjects().compatibility(subject));
+    }
+
+    @GET
+    @Path("difference")
+    public SchemaDifference difference(
+            @QueryParam("subject") @Nullable String name, @QueryParam("from") int from, @QueryParam("to") int to) {
+        String subject = required(name, "subject");
+        return SchemaDifference.of(subjects().version(subject, from), subjects().version(subject, to));
+    }
+
+    @PUT
+    @Path("compatibility")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Subjects.Compatibility setCompatibility(@QueryParam("subject") @Nullable String name, @Nullable Level body) {
+        String subject = required(name, "subject");
+        String level = required(body, "the level").level();
+        if (level == null) {
+            subjects().resetCompatibility(subject);
+        } else {
+            subjects().setCompatibility(subject, level);
+        }
+        return subjects().compatibility(subject);
+    }
+
+    private static Row row(String name, Optional<SchemaVersion> latest) {
+        return latest.map(found -> new Row(name, found.version(), found.id(), found.type()))
+                .orElse(new Row(name, null, null, null));
+    }
+
+    private synchronized Subjects subjects() {
+        if (subjects == null) {
+            String url = context.schemaRegistryUrl()
+                    .orElseThrow(() -> RequestRefusedException.notFound(
+                            "This node has no schema registry: add schemas to process.roles, or set "
+                                    + RegistryConfig.URL));
+            subjects = new Subjects(Map.of(RegistryConfig.URL, url));
+        }
+        return subjects;
+    }
+}

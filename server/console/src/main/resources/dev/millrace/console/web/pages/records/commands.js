@@ -1,0 +1,32 @@
+import { about, command } from '../../ui/index.js';
+
+/**
+ * Returns a command that may need the node's schema registry.
+ * @param {string} name
+ * @param {unknown[]} args
+ * @param {Record<string, unknown>} options
+ * @param {'brokers' | 'none'} via
+ */
+export function withRegistry(name, args, options, via) {
+  const isDefault = /^http:\/\/(127\.0\.0\.1|localhost):8083$/.test(about.registryUrl);
+  return command(name, args, { ...options, 'schema-registry-url': isDefault ? null : about.registryUrl || null }, { via });
+}
+
+/**
+ * @param {string} topic
+ * @param {import('./feed.js').Search} search
+ * @param {Record<string, unknown>} [options]
+ */
+export function tailCommand(topic, search, options = {}) {
+  return withRegistry('tail', [topic], {
+    partition: search.partition,
+    ...(search.offset === '0' ? { 'from-beginning': true } : { 'from-offset': search.offset }),
+    'from-time': search.time,
+    key: search.key,
+    filter: search.filter,
+    'key-format': search.keyFormat,
+    'value-format': search.valueFormat,
+    uncommitted: search.uncommitted,
+    ...options,
+  }, 'brokers');
+}
