@@ -4,10 +4,13 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.plan.TopicLayout;
 import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.runtime.Engine;
+import dev.millrace.streams.state.StoreReader;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the inside of a job's instance on this worker. Its topology and dropped records stay after a failure. Any thread. */
@@ -39,6 +42,14 @@ public final class JobView {
     /** Returns the start of the ids of the instance's clients, once it has clients. */
     public Optional<String> clientIdPrefix() {
         return application.engine().map(engine -> engine.clients().clientId(""));
+    }
+
+    /** Returns the stores of the running tasks that can be read by key. */
+    public Map<String, StoreReader.Kind> readableStores() {
+        return application.threads().stream()
+                .flatMap(thread -> thread.runningTasks().stream())
+                .flatMap(task -> task.graph().storeReaders().stream())
+                .collect(Collectors.toMap(StoreReader::name, StoreReader::kind, (first, same) -> first));
     }
 
     public List<DroppedRecords.Tally> dropped() {

@@ -79,6 +79,14 @@ final class JobCluster implements AutoCloseable {
         producer.flush();
     }
 
+    /** Sends records whose values equal their keys to the first partition. */
+    void sendInOrder(String job, List<String> keys) {
+        for (String key : keys) {
+            var unused = producer.send(new ProducerRecord<>(job + "-in", 0, key, key));
+        }
+        producer.flush();
+    }
+
     /** Returns the committed output as {@code KEY=VALUE}. */
     List<String> output(String job) {
         Map<String, Object> config = Map.of(

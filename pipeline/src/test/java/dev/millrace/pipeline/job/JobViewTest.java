@@ -16,12 +16,14 @@ import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.SessionWindows;
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +39,8 @@ class JobViewTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration DAY = Duration.ofDays(1);
+
+    private static final int LATE = 12;
 
     private static JobCluster cluster;
 
@@ -62,6 +66,13 @@ class JobViewTest {
                     .count(Materialized.as("sessions"));
             input.groupBy((key, value) -> (long) word(key).length(), Grouped.with(Serdes.Long(), Serdes.String()))
                     .count(Materialized.as("lengths"));
+            builder.stream(
+                            "own-times-in",
+                            Consumed.with(Serdes.String(), Serdes.String())
+                                    .withTimestampExtractor((record, partitionTimeMs) -> timeMs(record.value())))
+                    .groupByKey()
+                    .windowedBy(TimeWindows.ofSizeWithNoGrace(MINUTE))
+                    .count(Materialized.as("strict"));
             input.leftJoin(
                     builder.<String, String>globalTable("names-in", Materialized.as("names")),
                     (key, value) -> key,
@@ -87,6 +98,13 @@ class JobViewTest {
                             (key, value) -> (long) word(key).length(),
                             org.apache.kafka.streams.kstream.Grouped.with(Serdes.Long(), Serdes.String()))
                     .count(org.apache.kafka.streams.kstream.Materialized.as("lengths"));
+            builder.stream(
+                            "kafka-times-in",
+                            org.apache.kafka.streams.kstream.Consumed.with(Serdes.String(), Serdes.String())
+                                    .withTimestampExtractor((record, partitionTimeMs) -> timeMs(record.value())))
+                    .groupByKey()
+                    .windowedBy(org.apache.kafka.streams.kstream.TimeWindows.ofSizeWithNoGrace(MINUTE))
+                    .count(org.apache.kafka.streams.kstream.Materialized.as("strict"));
             builder.globalTable("names-in", org.apache.kafka.streams.kstream.Materialized.as("names"));
             return builder.build(config);
         }
@@ -99,6 +117,12 @@ class JobViewTest {
         cluster.send("names", "ann");
         for (String job : List.of("own", "kafka")) {
             cluster.createTopics(job);
+            cluster.createTopics(job + "-times");
+            cluster.sendInOrder(
+                    job + "-times",
+                    IntStream.rangeClosed(0, LATE)
+                            .mapToObj(number -> "a:" + (number == 0 ? 1000 : number))
+                            .toList());
             cluster.send(job, "a:1", "a:2", "a:200", "bb:1");
             cluster.worker.put(
                     job, JobCluster.config(job, (job.equals("own") ? Own.class : OfKafka.class).getName(), 1));
@@ -163,10 +187,32 @@ class JobViewTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"own", "kafka"})
+    void counts_dropped_records_by_operator_and_keeps_the_last_ones(String job) {
+        until(() -> view(job).dropped().stream()
+                        .mapToLong(DroppedRecords.Tally::count)
+                        .sum()
+                == LATE);
+
+        DroppedRecords.Tally tally = view(job).dropped().get(0);
+        assertThat(view(job).topology().operators())
+                .filteredOn(operator -> operator.name().equals(tally.operator()))
+                .flatExtracting(JobTopology.Operator::stores)
+                .containsExactly("strict");
+        assertThat(tally.samples())
+                .extracting(DroppedRecords.Sample::timestampMs)
+                .hasSize(DroppedRecords.SAMPLES_MAX)
+                .startsWith(LATE * 1000L, (LATE - 1) * 1000L);
+        assertThat(tally.samples().get(0).position())
+                .isEqualTo(new DroppedRecords.Position(job + "-times-in", 0, LATE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"own", "kafka"})
     void describes_the_topology_with_the_topics_of_the_broker(String job) {
         JobTopology topology = view(job).topology();
 
-        assertThat(topology.storeNames()).containsExactlyInAnyOrder("minutes", "sessions", "lengths", "names");
+        assertThat(topology.storeNames())
+                .containsExactlyInAnyOrder("minutes", "sessions", "lengths", "names", "strict");
         assertThat(topology.operators())
                 .flatExtracting(JobTopology.Operator::reads)
                 .contains(job + "-in", "names-in");

@@ -12,18 +12,26 @@ public final class DroppedRecords {
     /** The samples of one operator and reason. */
     public static final int SAMPLES_MAX = 10;
 
+    public enum Reason {
+        /** The record's window was closed. */
+        LATE,
+        /** An inner join found no partner. */
+        UNMATCHED,
+        /** A processor of Kafka Streams has dropped it as late, invalid or failed. */
+        UNKNOWN
+    }
+
     /**
      * The records that an operator has dropped for one reason.
      *
-     * @param late whether their window was closed; else they had no partner
      * @param samples the last ones, newest first
      */
-    public record Tally(String operator, boolean late, long count, List<Sample> samples) {}
+    public record Tally(String operator, Reason reason, long count, List<Sample> samples) {}
 
     /**
      * A dropped record.
      *
-     * @param value null also if the operator has not read it
+     * @param key null also if it is not known, as for {@code value}
      * @param timestampMs its event time
      * @param position its input record; null if the operator has held it back
      */
@@ -35,15 +43,16 @@ public final class DroppedRecords {
 
     public record Position(String topic, int partition, long offset) {}
 
-    private record Id(String operator, boolean late) {}
+    private record Id(String operator, Reason reason) {}
 
     private final Map<Id, Tally> tallies = new LinkedHashMap<>();
 
-    synchronized void add(Tally recent) {
-        tallies.merge(new Id(recent.operator(), recent.late()), recent, (earlier, later) -> {
+    /** Adds records that are newer than the known ones. */
+    public synchronized void add(Tally recent) {
+        tallies.merge(new Id(recent.operator(), recent.reason()), recent, (earlier, later) -> {
             var samples = new ArrayList<>(later.samples());
             earlier.samples().stream().limit(SAMPLES_MAX - samples.size()).forEach(samples::add);
-            return new Tally(later.operator(), later.late(), earlier.count() + later.count(), List.copyOf(samples));
+            return new Tally(later.operator(), later.reason(), earlier.count() + later.count(), List.copyOf(samples));
         });
     }
 

@@ -55,17 +55,17 @@ final class RecentDrops {
     }
 
     void publish() {
-        publish(lateByOperator, true);
-        publish(unmatchedByOperator, false);
+        publish(lateByOperator, DroppedRecords.Reason.LATE);
+        publish(unmatchedByOperator, DroppedRecords.Reason.UNMATCHED);
     }
 
-    private void publish(Map<String, Ring> rings, boolean late) {
+    private void publish(Map<String, Ring> rings, DroppedRecords.Reason reason) {
         rings.forEach((operator, ring) -> {
             var samples = new ArrayList<DroppedRecords.Sample>();
             for (long number = ring.count - 1; number >= Math.max(0, ring.count - SAMPLES_MAX); number--) {
                 samples.add(sample(ring.drops[(int) (number % SAMPLES_MAX)]));
             }
-            shared.add(new DroppedRecords.Tally(operator, late, ring.count, List.copyOf(samples)));
+            shared.add(new DroppedRecords.Tally(operator, reason, ring.count, List.copyOf(samples)));
         });
         rings.clear();
     }

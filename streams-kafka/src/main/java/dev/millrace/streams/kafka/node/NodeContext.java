@@ -64,6 +64,7 @@ public final class NodeContext extends AbstractProcessorContext<Object, Object> 
         this.activity = stores.activity;
         this.punctuationHandler = punctuationHandler;
         this.dropped = TaskMetrics.droppedRecordsSensor(Thread.currentThread().getName(), id.toString(), metrics());
+        dropped.add(new DropListener(this, setup.counters().dropped));
         this.lateness = TaskMetrics.recordLatenessSensor(Thread.currentThread().getName(), id.toString(), metrics());
         this.output =
                 new NodeOutput(this, setup.collector(), environment.topology().config());
