@@ -7,6 +7,12 @@
 
 /** @type {Route[]} */
 export const ROUTES = [
+  { path: 'topics', page: () => import('./pages/topics/topics.js') },
+  { path: 'topics/:name', page: () => import('./pages/topics/topic.js') },
+  { path: 'groups', page: () => import('./pages/groups/groups.js') },
+  { path: 'groups/:name', page: () => import('./pages/groups/group.js') },
+  { path: 'nodes', page: () => import('./pages/nodes/nodes.js') },
+  { path: 'nodes/:id', page: () => import('./pages/nodes/node.js') },
 ];
 
 /**

@@ -1,5 +1,6 @@
 package dev.millrace.console.cluster.topics;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.console.cluster.LogSizes;
 import dev.millrace.console.cluster.Offsets;
 import dev.millrace.console.cluster.Ranges;
@@ -41,6 +42,7 @@ public record PartitionState(
     }
 
     /** Returns the number of offsets, which include transaction markers and the gaps of compaction. */
+    @JsonProperty
     public @Nullable Long records() {
         return start == null || end == null ? null : end - start;
     }

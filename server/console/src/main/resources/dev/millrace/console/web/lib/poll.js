@@ -100,12 +100,14 @@ export function usePoll(load, dependencies, { intervalMs = INTERVAL_MS, keep = f
 }
 
 /**
- * Polls a route.
+ * Polls a route. With awaitsContent, an empty answer means that the server still waits for the cluster, and is asked again.
  * @param {string} route
  * @param {import('./api.js').Query} [query]
- * @param {PollOptions} [options]
+ * @param {PollOptions & {awaitsContent?: boolean}} [options]
  * @returns {Poll<any>}
  */
 export function useApi(route, query = {}, options = {}) {
-  return usePoll(signal => api.get(route, { query, signal }), [route, queryString(query)], options);
+  /** @type {(signal: AbortSignal) => Promise<any>} */
+  const load = async signal => await api.get(route, { query, signal }) ?? (options.awaitsContent ? load(signal) : null);
+  return usePoll(load, [route, queryString(query)], options);
 }

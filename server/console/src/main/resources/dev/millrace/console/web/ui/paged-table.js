@@ -36,12 +36,12 @@ function useListState({ sort, prefix = '' }) {
 
 /** @typedef {ReturnType<typeof useListState>} ListState */
 
-/** @param {{state: ListState, label: string, toolbar?: Children}} props */
-function Toolbar({ state, label, toolbar }) {
+/** @param {{state: ListState, label: string, toolbar?: Children, children?: Children}} props */
+function Toolbar({ state, label, toolbar, children }) {
   return html`
     <div class="row toolbar">
       <${SearchBox} label="Search ${label.toLowerCase()}" value=${state.search} onChange=${(/** @type {string} */ q) => state.set('q', q)} />
-      ${toolbar}
+      ${toolbar}${children}
     </div>`;
 }
 
@@ -67,17 +67,17 @@ function Rows({ state, total, items, table }) {
 /**
  * A list that the server searches, sorts and pages. The route takes q, sort, offset and limit, and answers {total, items}.
  * @template R
- * @param {ListProps<R> & {route: string, query?: import('../lib/api.js').Query, intervalMs?: number, summary?: (answer: any) => Children}} props
- *     summary draws further parts of the answer above the list
+ * @param {ListProps<R> & {route: string, query?: import('../lib/api.js').Query, intervalMs?: number, summary?: (answer: any) => Children,
+ *     note?: (answer: any) => Children}} props summary draws further parts of the answer above the list, and note beside the search
  */
-export function PagedTable({ route, query, intervalMs, summary, ...table }) {
+export function PagedTable({ route, query, intervalMs, summary, note, ...table }) {
   const state = useListState(table);
   const poll = useApi(route, { ...query, q: state.search, sort: state.sort, offset: state.offset, limit: PAGE_ROWS },
-    { intervalMs, keep: true });
+    { intervalMs, keep: true, awaitsContent: true });
   return html`
     ${poll.data !== undefined && summary?.(poll.data)}
     <div class="list" aria-busy=${poll.loading}>
-      <${Toolbar} state=${state} label=${table.label} toolbar=${table.toolbar} />
+      <${Toolbar} state=${state} label=${table.label} toolbar=${table.toolbar}>${poll.data && note?.(poll.data)}<//>
       <${Loaded} poll=${poll}>
         ${(/** @type {{total: number, items: R[]}} */ { total, items }) => html`<${Rows} state=${state} total=${total} items=${items} table=${table} />`}
       <//>
@@ -94,7 +94,7 @@ const compare = (a, b) => [a, b].some(each => typeof each === 'number' || each i
 /**
  * The same list for rows that the page has loaded. It searches and sorts the rows' properties with the columns' keys.
  * @template {Record<string, any>} R
- * @param {ListProps<R> & {rows: R[]}} props
+ * @param {ListProps<R> & {rows: R[], searchable?: boolean}} props
  */
 export function LocalTable({ rows, ...table }) {
   const state = useListState(table);
@@ -107,7 +107,7 @@ export function LocalTable({ rows, ...table }) {
   }
   return html`
     <div class="list">
-      <${Toolbar} state=${state} label=${table.label} toolbar=${table.toolbar} />
+      ${table.searchable !== false && html`<${Toolbar} state=${state} label=${table.label} toolbar=${table.toolbar} />`}
       <${Rows} state=${state} total=${found.length} items=${found.slice(state.offset, state.offset + PAGE_ROWS)} table=${table} />
     </div>`;
 }
