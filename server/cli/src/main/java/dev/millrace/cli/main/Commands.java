@@ -95,12 +95,15 @@ final class Commands {
                 Task.of("Data", "manage consumer groups"),
                 Task.of(
                         "Data",
-                        "manage schemas",
+                        "see schemas",
                         new SchemasListCommand("schemas"),
                         new SchemasListCommand("schemas list"),
                         new SchemasShowCommand(),
                         new SchemasVersionsCommand(),
-                        new SchemasDiffCommand(),
+                        new SchemasDiffCommand()),
+                Task.of(
+                        "Data",
+                        "change schemas",
                         new SchemasRegisterCommand(),
                         new SchemasCompatibilityCommand(),
                         new SchemasDeleteCommand()),
