@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.Sender;
-import java.io.BufferedInputStream;
+import java.nio.charset.CharsetDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,10 +17,14 @@ final class InputLines {
 
     private final InputStream in;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final CharsetDecoder decoder = UTF_8.newDecoder();
+    private final byte[] buffer = new byte[1 << 16];
+    private int position;
+    private int limit;
     private long number;
 
     InputLines(InputStream in) {
-        this.in = new BufferedInputStream(in);
+        this.in = in;
     }
 
     /** Returns the number of the line that was read last, from 1. */
@@ -31,9 +35,9 @@ final class InputLines {
     /** Returns the next line; null at the end. */
     @Nullable
     String next() throws IOException {
-        for (int first = in.read(); first >= 0; first = in.read()) {
+        while (hasBytes()) {
             number++;
-            String line = read(first);
+            String line = read();
             int start = number == 1 && line.startsWith("\uFEFF") ? 1 : 0;
             int end = line.length() - (line.endsWith("\r") ? 1 : 0);
             if (start < end) {
@@ -43,22 +47,35 @@ final class InputLines {
         return null;
     }
 
-    private String read(int first) throws IOException {
+    private String read() throws IOException {
         bytes.reset();
-        for (int next = first; next >= 0 && next != '\n'; next = in.read()) {
-            if (bytes.size() == Sender.RECORD_BYTES_MAX) {
+        boolean ended = false;
+        while (!ended && hasBytes()) {
+            int end = position;
+            while (end < limit && buffer[end] != '\n') {
+                end++;
+            }
+            bytes.write(buffer, position, end - position);
+            ended = end < limit;
+            position = ended ? end + 1 : end;
+            if (bytes.size() > Sender.RECORD_BYTES_MAX) {
                 throw RequestRefusedException.badRequest(
                         "it is longer than " + (Sender.RECORD_BYTES_MAX >> 20) + " MiB: write one record per line");
             }
-            bytes.write(next);
         }
         try {
-            return UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(bytes.toByteArray()))
-                    .toString();
+            return decoder.decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
         } catch (CharacterCodingException e) {
             throw RequestRefusedException.badRequest(
                     "it is not UTF-8: convert the input, or send bytes with --value-format hex");
         }
+    }
+
+    private boolean hasBytes() throws IOException {
+        if (position == limit) {
+            position = 0;
+            limit = in.read(buffer);
+        }
+        return limit > 0;
     }
 }
