@@ -11,6 +11,8 @@ export const ROUTES = [
   { path: 'topics/:name', page: () => import('./pages/topics/topic.js') },
   { path: 'groups', page: () => import('./pages/groups/groups.js') },
   { path: 'groups/:name', page: () => import('./pages/groups/group.js') },
+  { path: 'schemas', needs: 'registry', page: () => import('./pages/schemas/schemas.js') },
+  { path: 'schemas/:subject', needs: 'registry', page: () => import('./pages/schemas/subject.js') },
   { path: 'nodes', page: () => import('./pages/nodes/nodes.js') },
   { path: 'nodes/:id', page: () => import('./pages/nodes/node.js') },
 ];

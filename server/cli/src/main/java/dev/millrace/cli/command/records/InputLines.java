@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.Sender;
-import java.nio.charset.CharsetDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
 import org.jspecify.annotations.Nullable;
 
 /** Reads lines of UTF-8 that end in LF or CRLF, without a byte order mark and without the empty ones. One thread. */

@@ -2,6 +2,8 @@ import { Empty, format, href, html, Loaded, LocalTable, PageHeader, Tabs } from 
 import { PLACEMENT } from '../cluster/partition-columns.js';
 import { figure, useSnapshot } from '../cluster/shared.js';
 import { GroupTable } from '../groups/table.js';
+import { RecordsTab } from '../records/records-tab.js';
+import { SchemasTab } from '../schemas/schemas-tab.js';
 import { TopicActions } from './actions.js';
 import { SettingsTab } from './settings-tab.js';
 import { TopicBadges, TopicTiles } from './summary.js';
@@ -22,10 +24,12 @@ const NO_GROUPS = html`<${Empty} icon="group" title="No groups">A group appears 
 /** @param {Details} details */
 function tabs({ topic: { name }, partitions }) {
   return [
+    { id: 'records', label: 'Records', render: () => html`<${RecordsTab} topic=${name} />` },
     { id: 'partitions', label: 'Partitions', count: format.number(partitions.length), render: () => html`
       <${LocalTable} label="Partitions" searchable=${false} sort="partition" columns=${PARTITION_COLUMNS} rows=${partitions} />` },
     { id: 'groups', label: 'Groups', render: () => html`<${GroupTable} topic=${name} empty=${NO_GROUPS} />` },
     { id: 'settings', label: 'Settings', render: () => html`<${SettingsTab} topic=${name} />` },
+    { id: 'schemas', label: 'Schemas', render: () => html`<${SchemasTab} topic=${name} />` },
   ];
 }
 
