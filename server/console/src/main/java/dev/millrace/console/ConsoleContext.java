@@ -2,7 +2,9 @@ package dev.millrace.console;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.schemas.Subjects;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -26,7 +28,10 @@ public final class ConsoleContext implements AutoCloseable {
     /** Short, so that a page can report missing brokers while the user still looks at it. */
     private static final int ADMIN_TIMEOUT_MS = 10_000;
 
-    private final Function<Set<String>, Map<String, Object>> clientSettings;
+    /** The usual names of the config topics of other Connect clusters on the same brokers. */
+    private static final Pattern CONFIG_TOPIC = Pattern.compile(".*connect.*[-_.]configs?(-history)?");
+
+    private final WorkerConfig config;
     private final @Nullable String schemaRegistryUrl;
     private final @Nullable Supplier<ConnectWorker> worker;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -37,15 +42,13 @@ public final class ConsoleContext implements AutoCloseable {
     /**
      * Creates the context.
      *
-     * @param clientSettings returns the cluster's address and security settings, for a client with these setting names
+     * @param config the settings of the node's worker, also if it has none
      * @param schemaRegistryUrl null when the node has no registry
      * @param worker starts the worker if necessary; null when the node has none
      */
     public ConsoleContext(
-            Function<Set<String>, Map<String, Object>> clientSettings,
-            @Nullable String schemaRegistryUrl,
-            @Nullable Supplier<ConnectWorker> worker) {
-        this.clientSettings = clientSettings;
+            WorkerConfig config, @Nullable String schemaRegistryUrl, @Nullable Supplier<ConnectWorker> worker) {
+        this.config = config;
         this.schemaRegistryUrl = schemaRegistryUrl;
         this.worker = worker;
     }
@@ -91,7 +94,7 @@ public final class ConsoleContext implements AutoCloseable {
     }
 
     private Map<String, Object> settings(Set<String> names) {
-        Map<String, Object> settings = new HashMap<>(clientSettings.apply(names));
+        Map<String, Object> settings = new HashMap<>(config.storageClientSettings(names));
         settings.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
         return settings;
     }
@@ -105,6 +108,20 @@ public final class ConsoleContext implements AutoCloseable {
     /** Returns one URL, or several with commas; empty when the node has no registry. They may contain a password. */
     public Optional<String> schemaRegistryUrl() {
         return Optional.ofNullable(schemaRegistryUrl);
+    }
+
+    /** Returns the settings of a registry's client, with the login of the worker's converter; empty without a registry. */
+    public Map<String, Object> registrySettings() {
+        return schemaRegistryUrl == null
+                ? Map.of()
+                : Subjects.clientSettings(schemaRegistryUrl, config.withPrefix("value.converter."));
+    }
+
+    /** Returns whether a topic has the configs of connectors, which may contain passwords. */
+    public boolean hasSecrets(String topic) {
+        return topic.equals(config.configTopic().name())
+                || topic.equals(config.historyTopic())
+                || CONFIG_TOPIC.matcher(topic).matches();
     }
 
     public boolean hasWorker() {

@@ -2,7 +2,6 @@ package dev.millrace.cli.command;
 
 import dev.millrace.console.schemas.Subjects;
 import dev.millrace.schemas.client.RegistryConfig;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.Option;
@@ -29,13 +28,8 @@ public final class RegistryOptions {
         String inFile = ofFile.get(RegistryConfig.URL);
         String url =
                 invocation.value(OPTION).or(() -> Optional.ofNullable(inFile)).orElseGet(RestCommand::defaultUrl);
-        Map<String, Object> settings = new HashMap<>();
-        if (url.equals(inFile)) { // A login goes only to the address that it is for.
-            settings.putAll(ofFile);
-            settings.keySet().removeIf(name -> !name.matches("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*"));
-        }
-        settings.put(RegistryConfig.URL, url);
-        return Subjects.clientSettings(settings);
+        // A login goes only to an address that the user has named.
+        return Subjects.clientSettings(url, isNamed(invocation, ofFile) ? ofFile : Map.of());
     }
 
     /** Returns whether the user has named a registry, so that it must answer. */

@@ -68,7 +68,7 @@ public final class RecordsResource {
     /** No part of these topics can be shown: a filter or another format would reveal what is masked. */
     private String open(@Nullable String topic) {
         String name = required(topic, "topic");
-        if (name.startsWith("connect-configs")) {
+        if (context.hasSecrets(name)) {
             throw new RequestRefusedException(
                     403,
                     "Topic " + name

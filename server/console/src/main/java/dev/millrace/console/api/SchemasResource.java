@@ -18,7 +18,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
@@ -123,11 +122,11 @@ public final class SchemasResource {
 
     private synchronized Subjects subjects() {
         if (subjects == null) {
-            String url = context.schemaRegistryUrl()
-                    .orElseThrow(() -> RequestRefusedException.notFound(
-                            "This node has no schema registry: add schemas to process.roles, or set "
-                                    + RegistryConfig.URL));
-            subjects = new Subjects(Map.of(RegistryConfig.URL, url));
+            if (context.schemaRegistryUrl().isEmpty()) {
+                throw RequestRefusedException.notFound(
+                        "This node has no schema registry: add schemas to process.roles, or set " + RegistryConfig.URL);
+            }
+            subjects = new Subjects(context.registrySettings());
         }
         return subjects;
     }

@@ -11,8 +11,6 @@ import dev.millrace.console.records.read.ConsumerPool;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.console.records.read.Scan;
 import dev.millrace.console.records.read.Start;
-import dev.millrace.console.schemas.Subjects;
-import dev.millrace.schemas.client.RegistryConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,9 +59,7 @@ public final class Records implements AutoCloseable {
 
     public Records(ConsoleContext context) {
         this.context = context;
-        this.codecs = new Codecs(context.schemaRegistryUrl()
-                .map(url -> Subjects.clientSettings(Map.of(RegistryConfig.URL, url)))
-                .orElse(Map.of()));
+        this.codecs = new Codecs(context.registrySettings());
         this.consumers = new ConsumerPool(own -> {
             Map<String, Object> settings = context.consumerSettings();
             settings.putAll(own);

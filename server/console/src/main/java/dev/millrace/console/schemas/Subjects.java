@@ -43,15 +43,27 @@ public final class Subjects {
 
     private final RegistryRequests requests;
 
-    /** Takes the settings of a registry's client. Makes no request. */
-    public Subjects(Map<String, ?> given) {
-        requests = new RegistryRequests(new RegistryConfig(clientSettings(given)));
+    /** Takes the result of {@link #clientSettings}. Makes no request. */
+    public Subjects(Map<String, ?> settings) {
+        requests = new RegistryRequests(new RegistryConfig(settings));
     }
 
-    /** Returns the settings for a registry's client that does not keep a user waiting. */
-    public static Map<String, Object> clientSettings(Map<String, ?> given) {
+    /**
+     * Returns the settings for a registry's client that does not keep a user waiting.
+     *
+     * @param further any settings; their login and TLS settings are taken, unless they name another registry
+     */
+    public static Map<String, Object> clientSettings(String url, Map<String, ?> further) {
         Map<String, Object> settings = new HashMap<>(IMPATIENT);
-        settings.putAll(given);
+        Object theirs = further.get(RegistryConfig.URL);
+        if (theirs == null || theirs.equals(url)) {
+            further.forEach((name, value) -> {
+                if (name.matches("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*")) {
+                    settings.put(name, value);
+                }
+            });
+        }
+        settings.put(RegistryConfig.URL, url);
         return settings;
     }
 

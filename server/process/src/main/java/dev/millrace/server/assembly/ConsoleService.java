@@ -72,10 +72,10 @@ final class ConsoleService implements AutoCloseable {
         if (connect.isHere()) {
             WorkerConfig config = connect.unstarted().settings();
             Supplier<ConnectWorker> worker = connect::worker;
-            context = new ConsoleContext(config::storageClientSettings, config.schemaRegistryUrl(), worker);
+            context = new ConsoleContext(config, config.schemaRegistryUrl(), worker);
         } else {
             WorkerConfig config = ConnectService.workerConfig(settings, broker.bootstrapServers());
-            context = new ConsoleContext(config::storageClientSettings, registryUrl, null);
+            context = new ConsoleContext(config, registryUrl, null);
         }
         return context;
     }
