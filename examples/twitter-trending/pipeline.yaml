@@ -137,6 +137,15 @@ errors:
   dead.letter.topics: [tweets-malformed, tweets-refused]
 
 show:
+  # The console follows the latest minute while tweets arrive, and then replays the last hour.
+  - title: Hashtags by minute
+    print: false
+    connection.url: ${database}
+    query: >-
+      SELECT window_start, rank, hashtag, tweets FROM trending_hashtags
+      WHERE window_start >= (SELECT MIN(window_start) FROM
+                             (SELECT DISTINCT window_start FROM trending_hashtags ORDER BY window_start DESC LIMIT 60) latest)
+      ORDER BY window_start, rank
   - title: The busiest minutes
     connection.url: ${database}
     query: >-

@@ -85,7 +85,7 @@ public final class ConfiguredPlugins {
         return new Clients.Owner(task, typeOf(plugin), connectorClass(plugin), resolved);
     }
 
-    static ConnectorType typeOf(Plugin connector) {
+    public static ConnectorType typeOf(Plugin connector) {
         return switch (connector.type()) {
             case SOURCE -> ConnectorType.SOURCE;
             case JOB -> ConnectorType.JOB;

@@ -7,6 +7,9 @@
 
 /** @type {Route[]} */
 export const ROUTES = [
+  { path: '', needs: 'worker', page: () => import('./pages/pipelines/overview.js') },
+  { path: 'pipelines', needs: 'worker', page: () => import('./pages/pipelines/pipeline.js') },
+  { path: 'pipelines/:name', needs: 'worker', page: () => import('./pages/pipelines/pipeline.js') },
   { path: 'topics', page: () => import('./pages/topics/topics.js') },
   { path: 'topics/:name', page: () => import('./pages/topics/topic.js') },
   { path: 'groups', page: () => import('./pages/groups/groups.js') },

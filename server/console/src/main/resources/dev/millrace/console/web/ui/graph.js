@@ -31,6 +31,9 @@ const EDGES_MAX = 600;
 /** A wider graph scrolls, since its text would be too small. */
 const ZOOM_MIN = 0.8;
 
+/** The level end of an edge. */
+const ARROW_LENGTH = 8;
+
 /** @type {Record<string, [number, number] | undefined>} */
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
@@ -78,8 +81,8 @@ function curve(points) {
 
 /** @param {{edge: GraphEdge, points: Point[], selected?: string}} props */
 function Edge({ edge, points, selected }) {
-  const line = curve(points);
   const end = points[points.length - 1];
+  const line = `${curve(points.with(-1, { x: end.x - ARROW_LENGTH, y: end.y }))}H${end.x}`;
   const states = [edge.dashed && 'dashed', edge.active && 'active', [edge.from, edge.to].includes(String(selected)) && 'selected'];
   return html`
     <g class="graph-edge ${states.filter(Boolean).join(' ')}">

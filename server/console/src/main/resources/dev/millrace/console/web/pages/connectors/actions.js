@@ -10,6 +10,7 @@ import { requireSuccess } from './rollout.js';
  * @property {string} [state] that of a connector or job
  * @property {Part[]} [parts] those of a pipeline
  * @property {string | null} [deployment] the pipeline that owns a connector or job
+ * @property {boolean} [ofRun] for the pipeline of a run, which commands know by its parts only
  * @property {() => void} [onDeleted]
  */
 
@@ -30,6 +31,9 @@ const VERBS = {
     effect: 'The tasks end. Offsets and topics stay, and a rollback restores the settings.',
   },
 };
+
+/** A run would take a source without tasks for one whose input has ended. */
+const ENDING = ['stop', 'delete'];
 
 /** @type {(verb: Verb, part: Part) => boolean} */
 const fits = (verb, { state }) => verb === 'resume' ? VERBS.pause.unless.includes(state) : !VERBS[verb].unless.includes(state);
@@ -53,10 +57,12 @@ async function forEachPart(parts, send) {
 }
 
 /** @param {Subject & {parts: Part[], verb: Verb, onClose: () => void}} props */
-function VerbDialog({ verb, name, kind, parts, deployment, onDeleted, onClose }) {
+function VerbDialog({ verb, name, kind, parts, deployment, ofRun, onDeleted, onClose }) {
   const [onlyFailed, setOnlyFailed] = useState(false);
   const { label, done, effect } = VERBS[verb];
   const whole = kind === 'pipeline';
+  const names = whole ? parts.map(part => part.name) : [name];
+  const byDeployment = whole && !ofRun;
   async function run() {
     if (verb === 'delete') {
       requireSuccess(await api.post('/deploy/delete', { [whole ? 'deployments' : 'connectors']: [name] }));
@@ -69,9 +75,9 @@ function VerbDialog({ verb, name, kind, parts, deployment, onDeleted, onClose })
   }
   return html`
     <${ActionDialog} title="${label} ${name}?" confirm=${label} done="${name} ${done}" danger=${verb === 'delete'} run=${run}
-        command=${command(verb, whole ? [] : [name], { deployment: whole && name, 'only-failed': onlyFailed })} onClose=${onClose}>
+        command=${command(verb, byDeployment ? [] : names, { deployment: byDeployment && name, 'only-failed': onlyFailed })} onClose=${onClose}>
       <p>${effect}</p>
-      ${whole && html`<p class="muted">For all parts: ${parts.map(part => part.name).join(', ')}</p>`}
+      ${whole && html`<p class="muted">For all parts: ${names.join(', ')}</p>`}
       ${verb === 'delete' && deployment && html`<p>The next <code>apply</code> of ${deployment} creates it again.</p>`}
       ${verb === 'restart' && html`<${Checkbox} label="Only the failed tasks" checked=${onlyFailed} onChange=${setOnlyFailed} />`}
     <//>`;
@@ -84,7 +90,8 @@ function VerbDialog({ verb, name, kind, parts, deployment, onDeleted, onClose })
 export function Actions({ state = '', ...subject }) {
   const [open, setOpen] = useState(/** @type {Verb | null} */ (null));
   const parts = subject.parts ?? [{ name: subject.name, state }];
-  const verbs = /** @type {Verb[]} */ (Object.keys(VERBS)).filter(verb => parts.some(part => fits(verb, part)));
+  const verbs = /** @type {Verb[]} */ (Object.keys(VERBS))
+    .filter(verb => parts.some(part => fits(verb, part)) && !(subject.ofRun && ENDING.includes(verb)));
   return html`
     ${verbs.map(verb => html`<${Button} key=${verb} icon=${VERBS[verb].icon} onClick=${() => setOpen(verb)}>${VERBS[verb].label}<//>`)}
     ${open && html`<${VerbDialog} ...${subject} parts=${parts} verb=${open} onClose=${() => setOpen(null)} />`}`;

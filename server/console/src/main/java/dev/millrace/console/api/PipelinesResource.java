@@ -1,0 +1,109 @@
+package dev.millrace.console.api;
+
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.cluster.Deadline;
+import dev.millrace.console.cluster.Snapshot;
+import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.graph.LivePipeline;
+import dev.millrace.console.graph.PipelineGraph;
+import dev.millrace.console.graph.PipelineSummary;
+import dev.millrace.console.graph.Pipelines;
+import dev.millrace.console.views.ViewResult;
+import dev.millrace.console.views.Views;
+import dev.millrace.pipeline.declaration.Pipeline;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the pipelines, their graphs and their views. Without a name, a route means the connectors that belong to no pipeline.
+ * An answer is empty while its first load is under way.
+ */
+@Path("/console/api/pipelines")
+@Produces(MediaType.APPLICATION_JSON)
+public final class PipelinesResource {
+
+    private final ConsoleContext context;
+    private final Views views;
+    private @Nullable Snapshot<List<LivePipeline>> pipelines;
+
+    PipelinesResource(ConsoleContext context) {
+        this.context = context;
+        this.views = context.closeAtStop(new Views(context::worker));
+    }
+
+    @GET
+    public @Nullable Aged<List<PipelineSummary>> list() {
+        return answer(SharedCluster.deadline(), all -> all.stream()
+                .map(PipelineSummary::of)
+                .sorted(PipelineSummary.WORST_FIRST)
+                .toList());
+    }
+
+    @GET
+    @Path("graph")
+    public @Nullable Aged<PipelineGraph> graph(
+            @QueryParam("name") @Nullable String name,
+            @QueryParam("q") @DefaultValue("") String search,
+            @QueryParam("page") int page) {
+        Deadline deadline = SharedCluster.deadline();
+        return answer(
+                deadline,
+                all -> PipelineGraph.of(find(all, name), search, page, topics -> context.cluster()
+                        .topics()
+                        .rows(topics, deadline)));
+    }
+
+    /** @param index the view's place under {@code show:}, from 0 */
+    @GET
+    @Path("view")
+    public @Nullable Aged<ViewResult> view(@QueryParam("name") @Nullable String name, @QueryParam("index") int index) {
+        Deadline deadline = SharedCluster.deadline();
+        return Aged.of(
+                snapshot().get(deadline).flatMap(all -> views.result(view(find(all.value(), name), index), deadline)));
+    }
+
+    private <T> @Nullable Aged<T> answer(Deadline deadline, Function<List<LivePipeline>, T> part) {
+        return Aged.of(snapshot().get(deadline).map(all -> new Snapshot.Taken<>(part.apply(all.value()), all.atMs())));
+    }
+
+    private synchronized Snapshot<List<LivePipeline>> snapshot() {
+        if (pipelines == null) {
+            var reader = new Pipelines(context.worker(), context.cluster());
+            pipelines = context.cluster().snapshot(() -> {
+                List<LivePipeline> all = reader.read();
+                views.retain(all.stream()
+                        .flatMap(pipeline -> pipeline.views().stream())
+                        .collect(Collectors.toSet()));
+                return all;
+            });
+        }
+        return pipelines;
+    }
+
+    private static LivePipeline find(List<LivePipeline> all, @Nullable String name) {
+        return all.stream()
+                .filter(pipeline -> Objects.equals(pipeline.name(), name))
+                .findFirst()
+                .orElseThrow(() -> RequestRefusedException.notFound(
+                        name == null
+                                ? "No connector is outside a pipeline"
+                                : "No pipeline " + name + " is deployed: millrace apply deploys one"));
+    }
+
+    private static Pipeline.View view(LivePipeline pipeline, int index) {
+        if (index < 0 || index >= pipeline.views().size()) {
+            throw RequestRefusedException.notFound("The pipeline has no query " + index + " under show:");
+        }
+        return pipeline.views().get(index);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.millrace.console.graph;
+
+import dev.millrace.pipeline.declaration.Pipeline;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pipeline or other deployment as its workers run it.
+ *
+ * @param name null for the connectors that belong to none
+ * @param local whether it is that of a run, and has no history
+ * @param parts in their {@link Part#ORDER}
+ * @param views with their passwords
+ */
+public record LivePipeline(@Nullable String name, boolean local, List<Part> parts, List<Pipeline.View> views) {
+
+    /** Leaves out the views. */
+    @Override
+    public String toString() {
+        return name + " " + parts;
+    }
+}

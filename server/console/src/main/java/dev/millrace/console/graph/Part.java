@@ -1,0 +1,36 @@
+package dev.millrace.console.graph;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.millrace.connect.worker.answer.ConnectorType;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connector or job in a graph.
+ *
+ * @param name its name on the workers
+ * @param label its name in the pipeline's file
+ * @param plugin the simple name of the connector's or the job's class
+ * @param group its consumer group; null for a source
+ * @param workers the worker of each task
+ */
+public record Part(
+        String name,
+        String label,
+        ConnectorType type,
+        String plugin,
+        @Nullable String group,
+        Health health,
+        Throughput throughput,
+        List<String> workers,
+        List<String> warnings,
+        @JsonIgnore Wiring wiring) {
+
+    /** Parts in trouble come first. Other states keep the order, so that a graph stays in place. */
+    static final Comparator<Part> ORDER = Comparator.comparing(
+                    (Part part) -> part.health().state() != Health.State.FAILED)
+            .thenComparing(part -> !part.health().state().isTrouble())
+            .thenComparing(Part::type)
+            .thenComparing(Part::name);
+}

@@ -1,0 +1,116 @@
+package dev.millrace.console.graph;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.PlanImage;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.deployment.Annotations;
+import dev.millrace.console.cluster.Deadline;
+import dev.millrace.console.cluster.groups.GroupSummary;
+import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.plan.Outline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads all pipelines of a worker's group. It waits for the brokers, so a snapshot calls it. One thread at a time. */
+public final class Pipelines {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Pipelines.class);
+
+    /** Reading the owners costs a consumer and the whole history. They rarely change without a config. */
+    private static final long OWNERS_AGE_MS_MAX = 10_000;
+
+    /** A rollout stores its annotations after its configs. */
+    private static final long SETTLING_MS = 3_000;
+
+    private static final Duration TOPICS_WAIT = Duration.ofSeconds(2);
+    private static final Duration GROUPS_WAIT = Duration.ofMillis(300);
+
+    private final ConnectWorker worker;
+    private final SharedCluster cluster;
+    private List<Deployment> deployments = List.of();
+    private long planVersion = -1;
+    private long changedMs;
+    private long readMs;
+
+    public Pipelines(ConnectWorker worker, SharedCluster cluster) {
+        this.worker = worker;
+        this.cluster = cluster;
+    }
+
+    /** Returns the pipelines that have parts. */
+    public List<LivePipeline> read() {
+        List<Deployment> present = deployments();
+        Set<String> topics = cluster.topics()
+                .listing(Deadline.after(TOPICS_WAIT))
+                .map(Map::keySet)
+                .orElse(Set.of());
+        Deadline groups = Deadline.after(GROUPS_WAIT);
+        List<LivePipeline> pipelines = new ArrayList<>();
+        for (Deployment deployment : present) {
+            Outline outline = outline(deployment);
+            List<Part> parts = parts(new PartReader(worker.worker(), deployment, outline, topics), groups);
+            if (!parts.isEmpty()) {
+                pipelines.add(new LivePipeline(deployment.name(), deployment.local(), parts, outline.views()));
+            }
+        }
+        return pipelines;
+    }
+
+    private List<Deployment> deployments() {
+        long version = image().version();
+        long nowMs = SharedCluster.nowMs();
+        if (version != planVersion) {
+            changedMs = nowMs;
+        }
+        if (readMs - changedMs < SETTLING_MS || version != planVersion || nowMs - readMs >= OWNERS_AGE_MS_MAX) {
+            deployments = new Annotations(worker).deployments();
+            planVersion = version;
+            readMs = nowMs;
+        }
+        return deployments;
+    }
+
+    private static Outline outline(Deployment deployment) {
+        try {
+            return Outline.of(deployment.annotations());
+        } catch (PipelineException e) {
+            LOG.warn("A graph lacks its outline: deployment={} error={}", deployment.name(), e.getMessage());
+            return Outline.EMPTY;
+        }
+    }
+
+    private List<Part> parts(PartReader reader, Deadline deadline) {
+        PlanImage image = image();
+        Map<String, Part> parts = new HashMap<>();
+        Map<String, String> neededGroups = new HashMap<>();
+        for (String name : reader.deployment().claims().keySet()) {
+            ConnectorPlan plan = image.connector(name);
+            if (plan != null) {
+                Part part = reader.read(plan, null);
+                parts.put(name, part);
+                if (reader.needsGroup(part, plan)) {
+                    neededGroups.put(name, requireNonNull(part.group()));
+                }
+            }
+        }
+        Map<String, GroupSummary> groups =
+                neededGroups.isEmpty() ? Map.of() : cluster.groups().rows(neededGroups.values(), deadline);
+        neededGroups.forEach((name, group) ->
+                parts.put(name, reader.read(requireNonNull(image.connector(name)), groups.get(group))));
+        return parts.values().stream().sorted(Part.ORDER).toList();
+    }
+
+    private PlanImage image() {
+        return worker.worker().storage().plan().image();
+    }
+}

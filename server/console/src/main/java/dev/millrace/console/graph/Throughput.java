@@ -1,0 +1,46 @@
+package dev.millrace.console.graph;
+
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.console.connectors.Traces;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The figures of a connector or job: sums over its tasks, since their last start.
+ *
+ * @param lag null for a source, and if unknown
+ * @param lastError that of a record
+ */
+public record Throughput(
+        long records,
+        double recordsPerSecond,
+        @Nullable Long lag,
+        long failedRecords,
+        @Nullable String lastError) {
+
+    static Throughput of(StatusDetails details) {
+        List<Activity.Flow> flows =
+                details.tasks().stream().map(task -> task.activity().flow()).toList();
+        return new Throughput(
+                flows.stream().mapToLong(Activity.Flow::records).sum(),
+                details.tasks().stream()
+                        .filter(task -> task.state() == RunState.RUNNING)
+                        .mapToDouble(task -> task.activity().flow().recordsPerSecond())
+                        .sum(),
+                details.measuredLag(),
+                flows.stream().mapToLong(Activity.Flow::failedRecords).sum(),
+                flows.stream()
+                        .map(Activity.Flow::lastError)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .map(Traces::plain)
+                        .orElse(null));
+    }
+
+    Throughput withLag(@Nullable Long committed) {
+        return new Throughput(records, recordsPerSecond, committed, failedRecords, lastError);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.millrace.console.views;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.worker.ConfigSecrets;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.answer.ConnectorStatus;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.supervision.StatusView;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
+import dev.millrace.pipeline.show.ViewQuery;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+
+/** Runs the query of a view on a worker, with the drivers and the config providers of its connectors. Any thread. */
+record ViewReader(ConnectWorker worker) {
+
+    static final int ROWS_MAX = 1_000;
+
+    private static final int VALUE_LENGTH_MAX = 200;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String URL = "connection.url";
+    private static final String USER = "connection.user";
+    private static final String PASSWORD = "connection.password";
+    private static final Map<String, String> BUNDLED_DRIVERS =
+            Map.of(ConnectorDefinition.CONNECTOR_CLASS, "dev.millrace.connector.jdbc.JdbcSinkConnector");
+
+    ViewResult read(Pipeline.View stored) {
+        try {
+            List<ConnectorPlan> users = connectorsOf(stored);
+            Pipeline.View view = resolved(stored);
+            return absence(view, users).map(ViewResult::absent).orElseGet(() -> query(view, users));
+        } catch (PipelineException | KafkaException e) {
+            return ViewResult.failed(KnownSecrets.OF_PROCESS.hide(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private List<ConnectorPlan> connectorsOf(Pipeline.View view) {
+        ConfigSecrets secrets = ConfigSecrets.of(worker);
+        return worker.worker().storage().plan().image().connectors().values().stream()
+                .filter(plan -> view.sharesDatabaseWith(
+                        secrets.revealed(Map.of(URL, plan.config().getOrDefault(URL, "")))))
+                .toList();
+    }
+
+    /** Resolves references to config providers. The worker then hides the secrets in errors and in its log. */
+    private Pipeline.View resolved(Pipeline.View view) {
+        Map<String, String> login = new HashMap<>(Map.of(URL, view.url()));
+        Optional.ofNullable(view.user()).ifPresent(user -> login.put(USER, user));
+        Optional.ofNullable(view.password()).ifPresent(password -> login.put(PASSWORD, password));
+        Map<String, String> values = worker.worker().secrets().resolve(login);
+        return new Pipeline.View(
+                view.title(),
+                requireNonNull(values.get(URL)),
+                values.get(USER),
+                values.get(PASSWORD),
+                view.query(),
+                null);
+    }
+
+    /** Opening an embedded database would create its file, or take its lock from a sink in another process. */
+    private Optional<String> absence(Pipeline.View view, List<ConnectorPlan> users) {
+        EmbeddedUrl embedded = EmbeddedUrl.of(view.url());
+        if (embedded == null && !view.url().startsWith("jdbc:h2:mem:")) {
+            return Optional.empty();
+        }
+        StatusView statuses = worker.worker().statuses();
+        List<String> owners = users.stream()
+                .flatMap(plan -> statuses.tasks(plan.name()).stream())
+                .map(ConnectorStatus.Task::workerId)
+                .toList();
+        if (!owners.isEmpty() && !owners.contains(statuses.workerId())) {
+            return Optional.of("The database is embedded in the worker " + owners.get(0) + ": open the console there");
+        }
+        Path file = embedded == null ? null : embedded.path();
+        return file == null || Files.exists(file) ? Optional.empty() : Optional.of("The database does not exist yet");
+    }
+
+    private ViewResult query(Pipeline.View view, List<ConnectorPlan> users) {
+        ViewQuery query = Stream.concat(users.stream().map(ConnectorPlan::config), Stream.of(BUNDLED_DRIVERS))
+                .map(config -> new ViewQuery(view, worker.classLoader(config)))
+                .filter(ViewQuery::hasDriver)
+                .findFirst()
+                .orElseGet(() -> new ViewQuery(view, ViewReader.class.getClassLoader()));
+        return query.boundedRows(ROWS_MAX, VALUE_LENGTH_MAX, TIMEOUT)
+                .map(ViewResult::of)
+                .orElseGet(() -> ViewResult.absent("So far, " + query.missingTable()));
+    }
+}

@@ -1,0 +1,51 @@
+import { Command, command, Empty, format, html, LocalTable, PageHeader, Status, useApi } from '../../ui/index.js';
+import { Current } from './current.js';
+import { partsOf, pipelineLink, titleOf, toneOf } from './model.js';
+import PipelinePage from './pipeline.js';
+
+/** @typedef {import('./model.js').Summary} Summary */
+
+/** @type {import('../../ui/table.js').Column<Summary>[]} */
+const COLUMNS = [
+  { key: 'name', label: 'Pipeline', render: row => html`<a href=${pipelineLink(row.name)}>${titleOf(row.name)}</a>` },
+  { key: 'state', label: 'State', render: row => html`<${Status} state=${row.state} tone=${toneOf(row.state)} />` },
+  { key: 'types', label: 'Parts', secondary: true, class: 'muted', render: partsOf },
+  { key: 'readPerSecond', label: 'Read', numeric: true, secondary: true, render: row => format.rate(row.readPerSecond) },
+  { key: 'writtenPerSecond', label: 'Written', numeric: true, secondary: true, render: row => format.rate(row.writtenPerSecond) },
+  { key: 'lag', label: 'Lag', numeric: true, render: row => format.compact(row.lag) },
+  { key: 'failedRecords', label: 'Failed records', numeric: true, secondary: true, render: row => format.compact(row.failedRecords) },
+];
+
+/** @param {Summary} pipeline */
+function troubles({ name, troubles: parts }) {
+  return parts.length > 0 && parts.map(part => html`
+    <p class="truncate" title=${part.health.cause}>
+      <a href=${pipelineLink(name, { part: part.name })}>${part.label}</a>${': '}
+      <span class="toned ${toneOf(part.health.state)}">${part.health.cause}</span>
+    </p>`);
+}
+
+function Start() {
+  return html`
+    <${PageHeader} title="Pipelines" />
+    <div class="card">
+      <${Empty} icon="pipeline" title="No pipeline runs here yet">
+        Create one with two sources, a job and a sink, and deploy it. It appears here as a live graph.
+        <${Command} text=${command('init', ['shop'], {}, { via: 'none' })} />
+        <${Command} text=${command('apply', ['shop'])} />
+      <//>
+    </div>`;
+}
+
+/** The page that the console opens on: all pipelines, or the only one. */
+export default function Overview() {
+  /** @param {Summary[]} all */
+  function draw(all) {
+    if (all.length === 0) return html`<${Start} />`;
+    if (all.length === 1) return html`<${PipelinePage} key=${all[0].name} name=${all[0].name} alone />`;
+    return html`
+      <${PageHeader} title="Pipelines" />
+      <${LocalTable} label="Pipelines" columns=${COLUMNS} rows=${all} rowKey=${(/** @type {Summary} */ row) => pipelineLink(row.name)} details=${troubles} />`;
+  }
+  return html`<${Current} poll=${useApi('pipelines')}>${draw}<//>`;
+}

@@ -1,0 +1,94 @@
+import {
+  Button, Empty, format, href, html, loadStyles, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, Tile, Tiles, useApi, useQuery,
+} from '../../ui/index.js';
+import { Actions } from '../connectors/actions.js';
+import { History } from '../connectors/history.js';
+import { Current } from './current.js';
+import { partsOf, titleOf, toneOf } from './model.js';
+import { Panel } from './panel.js';
+import { PipelineGraph } from './pipeline-graph.js';
+import { View } from './view.js';
+
+await loadStyles(import.meta.resolve('./pipelines.css'));
+
+/** @typedef {import('./model.js').Pipeline} Pipeline */
+/** @typedef {import('./model.js').Summary} Summary */
+
+/** @param {{summary: Summary}} props */
+function Troubles({ summary: { troubles, states } }) {
+  const more = (states.FAILED ?? 0) + (states.STALLED ?? 0) - troubles.length;
+  return troubles.length > 0 && html`
+    <${Notice} tone=${toneOf(troubles[0].health.state)}>
+      ${troubles.map(({ name, label, health }) => html`
+        <p key=${name} class="trouble" title=${health.cause}>
+          <strong>${label} ${health.state === 'FAILED' ? 'has failed' : 'is stalled'}:</strong> ${health.cause}
+        </p>`)}
+      ${more > 0 && html`<p class="muted">and ${format.count(more, 'more part')}</p>`}
+    <//>`;
+}
+
+/** @param {{summary: Summary}} props */
+function Figures({ summary }) {
+  return html`
+    <${Tiles}>
+      <${Tile} label="Read by sources" value=${format.rate(summary.readPerSecond)} />
+      <${Tile} label="Written by sinks" value=${format.rate(summary.writtenPerSecond)} />
+      <${Tile} label="Lag" value=${format.compact(summary.lag)} />
+      <${Tile} label="Failed records" value=${format.compact(summary.failedRecords)} tone=${summary.failedRecords > 0 ? 'warn' : undefined} />
+    <//>`;
+}
+
+/**
+ * The search and the pages of a pipeline that is too large for one graph.
+ * @param {{pipeline: Pipeline, search: string}} props
+ */
+function Pager({ pipeline: { page, pages, parts, members }, search }) {
+  /** @param {number} to counts from 0 */
+  const turn = to => () => setQuery({ page: to ? to + 1 : null, part: null, topic: null }, { replace: false });
+  return html`
+    <div class="row">
+      <${SearchBox} label="Find a connector or topic" value=${search} onChange=${(/** @type {string} */ q) => setQuery({ q, page: null })} />
+      <span class="grow" />
+      <span class="muted">${parts.length} of ${format.count(members.length, 'part')}, page ${page + 1} of ${pages}</span>
+      <${Button} icon="left" label="Previous page" disabled=${page === 0} onClick=${turn(page - 1)} />
+      <${Button} icon="right" label="Next page" disabled=${page + 1 === pages} onClick=${turn(page + 1)} />
+    </div>`;
+}
+
+/** @param {{pipeline: Pipeline, search: string}} props */
+function Live({ pipeline, search }) {
+  const { summary, views } = pipeline;
+  return html`
+    <${Troubles} summary=${summary} />
+    <${Figures} summary=${summary} />
+    ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
+    ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
+    <${Panel} pipeline=${pipeline} />
+    ${views.length > 0 && html`
+      <div class="views">${views.map((title, i) => html`<${View} key=${`${i} ${title}`} pipeline=${summary.name} index=${i} title=${title} />`)}</div>`}`;
+}
+
+/**
+ * A pipeline as a live graph, with its views and its history.
+ * @param {{name?: string | null, alone?: boolean}} props without a name, the connectors that belong to no pipeline; alone if there is no other
+ */
+export default function PipelinePage({ name = null, alone }) {
+  const { q = '', page } = useQuery();
+  const poll = useApi('pipelines/graph', { name, q, page: Math.max(0, (Number.parseInt(page ?? '', 10) || 1) - 1) }, { intervalMs: 1000, keep: true });
+  /** @param {Pipeline} pipeline */
+  function draw(pipeline) {
+    const { summary, local, members } = pipeline;
+    const live = () => html`<${Live} pipeline=${pipeline} search=${q} />`;
+    return html`
+      <${PageHeader} title=${titleOf(name)} crumbs=${alone ? [] : [{ label: 'Pipelines', href: href([]) }]} subtitle=${partsOf(summary)}
+          status=${html`<${Status} state=${summary.state} tone=${toneOf(summary.state)} />`}>
+        ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${() => location.assign(href([]))} />`}
+      <//>
+      ${name === null || local ? live() : html`
+        <${Tabs} tabs=${[
+          { id: 'graph', label: 'Graph', render: live },
+          { id: 'history', label: 'History', render: () => html`<${History} name=${name} kind="pipeline" />` },
+        ]} />`}`;
+  }
+  return html`<${Current} poll=${poll}>${draw}<//>`;
+}
