@@ -1,8 +1,10 @@
 package dev.millrace.server.assembly;
 
+import dev.millrace.server.metrics.ClientSeries;
 import dev.millrace.server.metrics.DiskSeries;
 import dev.millrace.server.metrics.IdleSeries;
 import dev.millrace.server.metrics.MetricsPage;
+import dev.millrace.server.metrics.WorkerSeries;
 
 /** Lists the series of a node. Loads with the first scrape. */
 final class NodeMetrics {
@@ -16,6 +18,10 @@ final class NodeMetrics {
             page.addStreamed(new IdleSeries()::report);
             page.addStreamed(DiskSeries::report);
         });
+        page.addStreamed(sink -> connect.running().ifPresent(worker -> {
+            WorkerSeries.report(worker.metrics(), sink);
+            ClientSeries.report(sink);
+        }));
         return page;
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.server.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.ServerConfig;
 import java.io.IOException;
@@ -58,6 +59,45 @@ class NodeMetricsTest {
             assertThat(get(registry, "/metrics").body())
                     .contains("\njvm_threads_current ")
                     .doesNotContain("kafka_network_");
+        }
+    }
+
+    @Test
+    void a_worker_reports_a_connector_of_any_name_with_its_restarts_until_its_deletion() throws Exception {
+        String name = "a \"b\", c=\\ ü*";
+        String label = "connector=\"a \\\"b\\\", c=\\\\ ü*\"";
+        try (MillraceServer server =
+                start(Map.of("connect.offset.storage.partitions", "1", "connect.plugin.discovery", "service_load"))) {
+            // Without a URL, the task fails at each start.
+            server.connectWorker()
+                    .put(
+                            name,
+                            Map.of(
+                                    "connector.class",
+                                    RegisteringSink.class.getName(),
+                                    "topics",
+                                    "orders",
+                                    "auto.restart.max.attempts",
+                                    "1"));
+
+            await().untilAsserted(() -> assertThat(
+                            get(server, "/metrics").body().lines())
+                    .contains(
+                            "kafka_connect_worker_task_count 1",
+                            "kafka_connect_worker_rebalance_rebalancing 0",
+                            "kafka_connect_connector_connector_type{" + label + ",connector_type=\"sink\"} 1",
+                            "kafka_connect_connector_task_status{" + label + ",task=\"0\",status=\"failed\"} 1",
+                            "millrace_connector_restarts_total{" + label + "} 1"));
+            assertThat(get(server, "/metrics").body())
+                    .contains(
+                            "\nkafka_producer_outgoing_byte_total{clientid=",
+                            "\nkafka_consumer_incoming_byte_total{clientid=",
+                            "\nkafka_admin_client_connection_count{clientid=");
+
+            server.connectWorker().delete(name);
+
+            await().untilAsserted(
+                            () -> assertThat(get(server, "/metrics").body()).doesNotContain("ü"));
         }
     }
 
