@@ -29,7 +29,11 @@ public record ConfigValidation(
      */
     public record Setting(@Nullable Definition definition, Value value) {}
 
-    /** The definition of a setting. */
+    /**
+     * The definition of a setting.
+     *
+     * @param allowedValues empty unless its validator lists them
+     */
     public record Definition(
             String name,
             String type,
@@ -41,7 +45,8 @@ public record ConfigValidation(
             String width,
             @JsonProperty("display_name") String displayName,
             List<String> dependents,
-            @JsonProperty("order_in_group") int orderInGroup) {
+            @JsonProperty("order_in_group") int orderInGroup,
+            @JsonIgnore List<String> allowedValues) {
 
         /** Returns the place in the group, under the name that clients of Kafka Connect 3 read. */
         @JsonProperty
@@ -62,7 +67,8 @@ public record ConfigValidation(
                     width,
                     displayName,
                     dependents,
-                    orderInGroup);
+                    orderInGroup,
+                    allowedValues);
         }
     }
 

@@ -38,7 +38,8 @@ public final class SettingAnswers {
                         ConfigDef.Width.NONE.name(),
                         name,
                         List.of(),
-                        -1),
+                        -1,
+                        List.of()),
                 value));
     }
 
@@ -81,7 +82,8 @@ public final class SettingAnswers {
                 key.width.name(),
                 key.displayName,
                 key.dependents,
-                key.orderInGroup);
+                key.orderInGroup,
+                AllowedValues.of(key));
     }
 
     private static Value value(ConfigValue value, ConfigDef.@Nullable Type type) {

@@ -23,6 +23,9 @@ public final class ConsoleResources {
         resources.add(new RecordsResource(context));
         resources.add(new SchemasResource(context));
         resources.add(new PipelinesResource(context));
+        resources.add(new ConnectorsResource(context));
+        resources.add(new OffsetsResource(context));
+        resources.add(new NamesResource(context));
         return resources;
     }
 }

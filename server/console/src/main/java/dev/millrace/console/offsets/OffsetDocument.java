@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.RequestRefusedException;
+import java.util.Map;
 
-/** Reads the offsets that a user has edited. */
+/** Writes and reads the offsets that a user edits. */
 public final class OffsetDocument {
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(
@@ -14,6 +15,10 @@ public final class OffsetDocument {
                     DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
 
     private OffsetDocument() {}
+
+    public static String write(Positions positions) {
+        return JSON.valueToTree(Map.of("offsets", positions.offsets().values())).toPrettyString();
+    }
 
     /** Parses a text. An error names its origin and line. */
     public static JsonNode parse(String origin, String text) {

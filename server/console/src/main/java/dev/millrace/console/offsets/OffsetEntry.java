@@ -24,10 +24,15 @@ public record OffsetEntry(JsonNode partition, JsonNode offset) {
         return new OffsetEntry(partition, NullNode.getInstance());
     }
 
+    /** Returns the topic of a sink's partition. */
+    public static String topicOf(JsonNode partition) {
+        return partition.path(TOPIC).asText();
+    }
+
     /** Returns a sink's partition as {@code orders-0}, and a source's as JSON. */
     public static String partitionText(JsonNode partition) {
         return partition.size() == 2 && partition.has(TOPIC)
-                ? partition.path(TOPIC).asText() + "-" + partition.path(PARTITION)
+                ? topicOf(partition) + "-" + partition.path(PARTITION)
                 : partition.toString();
     }
 

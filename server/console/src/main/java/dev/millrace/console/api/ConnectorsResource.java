@@ -1,0 +1,95 @@
+package dev.millrace.console.api;
+
+import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
+import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.connectors.ConnectorDetails;
+import dev.millrace.console.connectors.ConnectorRow;
+import dev.millrace.console.connectors.ConnectorRow.Health;
+import dev.millrace.console.connectors.ConnectorViews;
+import dev.millrace.console.connectors.Previews;
+import dev.millrace.console.connectors.Stage;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, describes and previews connectors. The page changes them through the routes of Connect and {@code /deploy}. */
+@Path("/console/api/connectors")
+@Produces(MediaType.APPLICATION_JSON)
+@Consumes(MediaType.APPLICATION_JSON)
+public final class ConnectorsResource {
+
+    /** A page of the list. The counts are those of all connectors. */
+    public record Page(int total, List<ConnectorRow> items, Counts counts) {}
+
+    /** The numbers of connectors by their health. */
+    public record Counts(int all, long running, long failed, long resting) {}
+
+    private final ConsoleContext context;
+    private final Previews previews = new Previews();
+    private @Nullable ConnectorViews views;
+
+    ConnectorsResource(ConsoleContext context) {
+        this.context = context;
+    }
+
+    @GET
+    public Page list(@Context UriInfo uri, @QueryParam("type") @Nullable String type) {
+        ListQuery query = ListQuery.of(uri);
+        List<ConnectorRow> all = views().rows();
+        List<ConnectorRow> found = all.stream()
+                .filter(row -> type == null || row.type().toString().equals(type))
+                .filter(row -> query.finds(row.name()) || query.finds(Objects.requireNonNullElse(row.deployment(), "")))
+                .sorted(query.order(ConnectorRow.ORDERS))
+                .toList();
+        return new Page(
+                found.size(),
+                found.stream().skip(query.offset()).limit(query.limit()).toList(),
+                new Counts(
+                        all.size(), count(all, Health.RUNNING), count(all, Health.FAILED), count(all, Health.RESTING)));
+    }
+
+    @GET
+    @Path("details")
+    public ConnectorDetails details(@QueryParam("name") @Nullable String name) {
+        return views().details(ListQuery.required("name", name));
+    }
+
+    /** Returns the values that a plugin's settings allow, which Connect's definitions lack. */
+    @GET
+    @Path("allowed-values")
+    public Map<String, List<String>> allowedValues(@QueryParam("plugin") @Nullable String plugin) {
+        return context.worker().pluginConfig(ListQuery.required("plugin", plugin)).stream()
+                .filter(setting -> !setting.allowedValues().isEmpty())
+                .collect(Collectors.toMap(Definition::name, Definition::allowedValues));
+    }
+
+    @POST
+    @Path("preview")
+    public List<List<Stage>> preview(@Nullable Map<String, String> body) {
+        Map<String, String> config = ListQuery.required("config", body);
+        config.forEach((name, value) -> ListQuery.required("value of " + name, value));
+        return previews.of(context.worker(), config);
+    }
+
+    private static long count(List<ConnectorRow> rows, Health health) {
+        return rows.stream().filter(row -> row.health() == health).count();
+    }
+
+    private synchronized ConnectorViews views() {
+        if (views == null) {
+            views = new ConnectorViews(context.worker(), context.cluster());
+        }
+        return views;
+    }
+}

@@ -1,0 +1,55 @@
+import {
+  ApiError, Button, Empty, href, html, Loaded, Loading, navigate, Notice, PageHeader, path, Status, Tabs, useApi, useEffect,
+} from '../../ui/index.js';
+import { Actions } from './actions.js';
+import { DeadLetters } from './dead-letters.js';
+import { History } from './history.js';
+import { Offsets } from './offsets.js';
+import { Overview } from './overview.js';
+import { Settings } from './settings.js';
+import { CRUMBS, shortName } from './shared.js';
+
+/** @typedef {import('./shared.js').Details} Details */
+
+/**
+ * Offers the history of a deleted connector.
+ * @param {{name: string}} props
+ */
+function Missing({ name }) {
+  const { data, loading } = useApi(path`/deploy/connectors/${name}/history`, {}, { intervalMs: 0 });
+  if (loading) return html`<${Loading} />`;
+  return data ? html`<${Notice}>This connector is deleted. Its history can restore it.<//><${History} name=${name} />` : html`
+    <${Empty} icon="search" title="There is no such connector"><${Button} href=${href(['connectors'])}>All connectors<//><//>`;
+}
+
+/** @param {{details: Details}} props */
+function Content({ details }) {
+  const { name } = details.row;
+  return html`
+    <${Tabs} tabs=${[
+      { id: 'overview', label: 'Overview', render: () => html`<${Overview} details=${details} />` },
+      { id: 'settings', label: 'Settings', render: () => html`<${Settings} details=${details} />` },
+      { id: 'history', label: 'History', render: () => html`<${History} name=${name} />` },
+      { id: 'offsets', label: 'Offsets', render: () => html`<${Offsets} name=${name} />` },
+      { id: 'dead-letters', label: 'Dead letters', render: () => html`<${DeadLetters} details=${details} />` },
+    ]} />`;
+}
+
+/** @param {{name: string}} props */
+export default function Connector({ name }) {
+  /** @type {import('../../lib/poll.js').Poll<Details>} */
+  const poll = useApi('connectors/details', { name });
+  const row = poll.data?.row;
+  useEffect(() => {
+    if (row?.type === 'job') navigate(href(['jobs', name]), { replace: true });
+  }, [row?.type]);
+  const subtitle = row && html`
+    ${shortName(row.plugin)}${row.deployment && html`, part of <a href=${href(['pipelines', row.deployment])}>${row.deployment}</a>`}`;
+  return html`
+    <${PageHeader} title=${name} crumbs=${CRUMBS} subtitle=${subtitle} status=${row && html`<${Status} state=${row.state} />`}>
+      ${row && html`
+        <${Actions} name=${name} state=${poll.data?.target} deployment=${row.deployment} onDeleted=${() => navigate(href(['connectors']))} />`}
+    <//>
+    ${poll.error instanceof ApiError && poll.error.status === 404 ? html`<${Missing} name=${name} />` : html`
+      <${Loaded} poll=${poll}>${(/** @type {Details} */ details) => html`<${Content} details=${details} />`}<//>`}`;
+}

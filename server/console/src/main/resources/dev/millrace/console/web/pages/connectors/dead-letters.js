@@ -1,0 +1,125 @@
+import {
+  ActionButton, api, Button, Checkbox, Code, Command, command, Dialog, Empty, format, href, html, JsonView, Loaded, LocalTable, Notice,
+  path, Properties, Section, setQuery, Status, Tile, Tiles, useApi, useQuery,
+} from '../../ui/index.js';
+
+/** @typedef {{id: string, state: string, timestamp: number, origin: string | null, stage: string | null, error: string | null}} Letter */
+/** @typedef {{topic: string, counts: {PENDING: number, REPLAYED: number, UNCLAIMED: number}, letters: Letter[]}} Listing */
+/** @typedef {string | {base64: string} | null} Bytes */
+/** @typedef {{letter: Letter, key: Bytes, value: Bytes, headers: {name: string, value: Bytes}[]}} Content */
+/** @typedef {{replayed: number, duplicates: number, remaining: number, failed: number, errors: Record<string, string>}} Replay */
+
+const LISTED_MAX = 1000;
+const TRACE = '__connect.errors.exception.stacktrace';
+
+/** @param {Letter} letter */
+const stateOf = ({ state }) => html`<${Status} state=${state} tone=${state === 'PENDING' ? 'warn' : 'neutral'} />`;
+
+/** @param {Bytes} bytes */
+const textOf = bytes => bytes === null || typeof bytes === 'string' ? bytes : `Base64: ${bytes.base64}`;
+
+/** @type {import('../../ui/table.js').Column<Letter>[]} */
+const COLUMNS = [
+  { key: 'id', label: 'Letter' },
+  { key: 'state', label: 'State', render: stateOf },
+  { key: 'timestamp', label: 'Time', class: 'nowrap', secondary: true, render: letter => format.time(letter.timestamp) },
+  { key: 'origin', label: 'Origin', secondary: true },
+  { key: 'stage', label: 'Stage', secondary: true },
+  { key: 'error', label: 'Cause', render: ({ error }) => error && html`<span class="connector-error">${error}</span>` },
+];
+
+/** @param {Replay} replay */
+function outcome({ replayed, duplicates, remaining, failed }) {
+  return [
+    `${format.count(replayed, 'letter')} replayed`,
+    duplicates && `${format.number(duplicates)} skipped as duplicates`,
+    failed && `${format.number(failed)} failed and still in the queue`,
+    remaining && `${format.number(remaining)} left for the next replay`,
+  ].filter(Boolean).join(', ');
+}
+
+/** @param {{name: string, ids: string[], label: string, title: string}} props without ids, all pending letters */
+function ReplayButton({ name, ids, label, title }) {
+  async function run() {
+    /** @type {Replay} */
+    const replay = await api.post(path`/connectors/${name}/dead-letters/replay`, { ids });
+    if (replay.failed) {
+      throw new Error([outcome(replay), ...Object.entries(replay.errors).slice(0, 3).map(error => error.join(': '))].join('. '));
+    }
+    return replay;
+  }
+  return html`
+    <${ActionButton} kind="primary" icon="send" label=${label} title=${title} confirm="Replay" run=${run} done=${outcome}
+        command=${command('dlq replay', [name, ...ids])}>
+      <p>Each record is delivered once, with the present settings. It arrives after newer records, so an upsert can overwrite a newer row.</p>
+    <//>`;
+}
+
+/** @param {{name: string, id: string}} props */
+function LetterDialog({ name, id }) {
+  const poll = useApi(path`/connectors/${name}/dead-letters/${id}`, {}, { intervalMs: 0 });
+  /** @type {(title: string, bytes: Bytes) => unknown} */
+  const part = (title, bytes) => html`
+    <${Section} title=${title}>${bytes === null ? html`<p class="muted">None</p>` : html`<${JsonView} text=${textOf(bytes)} />`}<//>`;
+  /** @param {Content} content */
+  function draw({ letter, key, value, headers }) {
+    const trace = headers.find(header => header.name === TRACE);
+    const others = headers.filter(header => header !== trace);
+    return html`
+      ${letter.error ? html`<${Notice} tone="bad">${letter.error}<//>` : html`
+        <${Notice}>The letter has no cause. Set <code>errors.deadletterqueue.context.headers.enable=true</code> to keep it.<//>`}
+      <${Properties} items=${[['State', stateOf(letter)], ['Time', format.time(letter.timestamp)], ['Origin', letter.origin], ['Stage', letter.stage]]} />
+      ${letter.state !== 'REPLAYED' && html`
+        <div><${ReplayButton} name=${name} ids=${[id]} label="Replay this letter" title="Replay letter ${id}?" /></div>`}
+      ${part('Key', key)}${part('Value', value)}
+      ${others.length > 0 && html`
+        <details><summary>Headers</summary><${Properties} items=${others.map(header => [header.name, textOf(header.value)])} /></details>`}
+      ${trace && html`<details><summary>Stack trace</summary><${Code} text=${textOf(trace.value) ?? ''} /></details>`}
+      <${Command} text=${command('dlq show', [name, id])} />`;
+  }
+  return html`
+    <${Dialog} title="Dead letter ${id}" size="side" onClose=${() => setQuery({ letter: null })}><${Loaded} poll=${poll}>${draw}<//><//>`;
+}
+
+/** @param {{name: string}} props */
+function Queue({ name }) {
+  const { all, letter } = useQuery();
+  // Each request reads the whole queue, so the page does not poll.
+  const poll = useApi(path`/connectors/${name}/dead-letters`, { all: Boolean(all), limit: LISTED_MAX }, { intervalMs: 0, keep: true });
+  /** @param {Listing} listing */
+  function draw({ topic, counts, letters }) {
+    const toolbar = html`
+      <${Checkbox} label="With replayed letters" checked=${Boolean(all)}
+        onChange=${(/** @type {boolean} */ on) => setQuery({ all: on ? 1 : null, page: null })} />
+      <span class="grow" />
+      <${Button} icon="refresh" onClick=${poll.refresh}>Refresh<//>
+      ${counts.PENDING > 0 && html`
+        <${ReplayButton} name=${name} ids=${[]} label="Replay all" title="Replay ${format.count(counts.PENDING, 'pending letter')}?" />`}`;
+    return html`
+      <${Tiles}>
+        <${Tile} label="Pending" value=${format.number(counts.PENDING)} tone=${counts.PENDING ? 'warn' : undefined} />
+        <${Tile} label="Replayed" value=${format.number(counts.REPLAYED)} />
+        ${counts.UNCLAIMED > 0 && html`<${Tile} label="Unclaimed" value=${format.number(counts.UNCLAIMED)} hint="replayed one by one" />`}
+      <//>
+      <${LocalTable} label="Letters" columns=${COLUMNS} rows=${[...letters].reverse()} rowKey=${(/** @type {Letter} */ row) => row.id}
+        onRowClick=${(/** @type {Letter} */ row) => setQuery({ letter: row.id })} toolbar=${toolbar}
+        empty=${html`<${Empty} icon="check" title=${all ? 'No dead letters' : 'No pending letters'} />`} />
+      <p class="muted">
+        ${letters.length === LISTED_MAX && `The list has the last ${format.number(LISTED_MAX)} letters. `}
+        The queue is the topic <a href=${href(['topics', topic])}>${topic}</a>.
+      </p>`;
+  }
+  return html`<${Loaded} poll=${poll}>${draw}<//>${letter && html`<${LetterDialog} name=${name} id=${letter} />`}`;
+}
+
+/**
+ * The records that a connector has set aside, and their replay.
+ * @param {{details: import('./shared.js').Details}} props
+ */
+export function DeadLetters({ details: { row: { name }, config } }) {
+  return config['errors.deadletterqueue.topic.name']?.trim() ? html`<${Queue} key=${name} name=${name} />` : html`
+    <${Empty} title="This connector has no dead letter queue">
+      <p>With <code>errors.tolerance=all</code> and <code>errors.deadletterqueue.topic.name</code>, a bad record goes to a topic, and the task continues.</p>
+      <p><a href=${href(['connectors', name], { tab: 'settings', edit: 1, find: 'errors.' })}>Edit these settings</a></p>
+    <//>`;
+}

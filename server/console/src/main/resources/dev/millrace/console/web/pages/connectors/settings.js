@@ -1,0 +1,33 @@
+import { Button, Command, command, href, html, navigate, Section, Table, useQuery } from '../../ui/index.js';
+import { Editor } from './form/editor.js';
+import { OwnerNotice } from './shared.js';
+
+/** @typedef {{name: string, value: string}} Setting */
+
+/** @type {import('../../ui/table.js').Column<Setting>[]} */
+const COLUMNS = [
+  { key: 'name', label: 'Setting', render: ({ name }) => html`<code>${name}</code>` },
+  { key: 'value', label: 'Value', render: ({ value }) => html`<code class="setting-value">${value}</code>` },
+];
+
+/**
+ * A connector's settings, or the form that changes them.
+ * @param {{details: import('./shared.js').Details}} props
+ */
+export function Settings({ details: { row: { name, plugin, deployment }, config } }) {
+  /** @param {object} [query] */
+  const link = query => href(['connectors', name], { tab: 'settings', ...query });
+  if (useQuery().edit) {
+    return html`
+      <${OwnerNotice} deployment=${deployment} />
+      <${Editor} key=${name} plugin=${plugin} stored=${config} deployment=${deployment} onCancel=${() => navigate(link())}
+        onApplied=${() => navigate(href(['connectors', name]))} />`;
+  }
+  const rows = Object.keys(config).sort().map(setting => ({ name: setting, value: config[setting] }));
+  const edit = html`<${Button} kind="primary" icon="edit" href=${link({ edit: 1 })}>Edit<//>`;
+  return html`
+    <${Section} title="Settings" hint="Secrets are hidden" actions=${edit}>
+      <${Table} label="Settings" columns=${COLUMNS} rows=${rows} />
+    <//>
+    <div><p class="caption">As a file</p><${Command} text=${command('export', [name])} /></div>`;
+}

@@ -1,0 +1,75 @@
+import { href, html, loadStyles, Notice, useEffect, useState } from '../../ui/index.js';
+
+await loadStyles(import.meta.resolve('./connectors.css'));
+
+/** @typedef {import('../../lib/json.js').Numeric} Numeric */
+/** @typedef {Record<string, string>} Config */
+/**
+ * @typedef {object} Row a connector in the list
+ * @property {string} name
+ * @property {'source' | 'sink' | 'job' | 'unknown'} type
+ * @property {string} plugin
+ * @property {string} state
+ * @property {number} tasks
+ * @property {number} runningTasks
+ * @property {number} failedTasks
+ * @property {Numeric} rate
+ * @property {Numeric | null} lag
+ * @property {Numeric} failedRecords
+ * @property {number} warnings
+ * @property {string | null} error
+ * @property {string | null} deployment
+ */
+/**
+ * @typedef {object} Part a task, or without an id the connector itself, as status/details describes it
+ * @property {number} [id]
+ * @property {string} state
+ * @property {string} worker_id
+ * @property {number | null} ms_since_progress
+ * @property {{
+ *   flow: {records: Numeric, records_per_second: Numeric, failed_records: Numeric, lag: Numeric | null, last_error: string | null},
+ *   restarts: number, next_restart_at: number | null, blocked_since: number | null, warnings: string[], waits_for: string[]}} activity
+ */
+/**
+ * @typedef {object} Details
+ * @property {Row} row
+ * @property {string} target the state that the user has asked for
+ * @property {Config} config without its secrets
+ * @property {Part[]} parts
+ * @property {{task: number | null, cause: string, trace: string}[]} failures
+ * @property {{task: number | null, timeMs: number, worker: string, error: string}[]} pastFailures
+ * @property {string[]} topics
+ */
+
+export const CRUMBS = [{ label: 'Connectors', href: href(['connectors']) }];
+
+/**
+ * Returns a plugin's name without its package and its usual ending.
+ * @param {string} className
+ */
+export function shortName(className) {
+  return className.replace(/.*\./, '').replace(/(?<=.)Connector$/, '');
+}
+
+/**
+ * Returns a value once it has stayed the same for a moment, as after typing.
+ * @template T
+ * @param {T} value
+ */
+export function useSettled(value) {
+  const [settled, setSettled] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), 400);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}
+
+/** @param {{deployment: string | null}} props */
+export function OwnerNotice({ deployment }) {
+  return deployment && html`
+    <${Notice}>
+      This connector belongs to the pipeline <strong>${deployment}</strong>. Its next <code>apply</code> or <code>run</code> overrides a change
+      that is made here: change the pipeline's file too.
+    <//>`;
+}
