@@ -9,8 +9,15 @@ public final class TextTable {
 
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
+    private final int firstFigure;
 
     public TextTable(List<String> header) {
+        this(header, header.size());
+    }
+
+    /** Creates a table whose columns from this one on are aligned to the right, also with units and unknown figures. */
+    public TextTable(List<String> header, int firstFigure) {
+        this.firstFigure = firstFigure;
         this.columns = header.size();
         add(header);
     }
@@ -32,7 +39,7 @@ public final class TextTable {
             for (int r = 0; r < rows.size(); r++) {
                 String cell = rows.get(r).get(c);
                 widths[c] = Math.max(widths[c], TerminalText.columns(cell));
-                numeric[c] &= r == 0 || cell.matches("-?[0-9.,]+");
+                numeric[c] &= r == 0 || c >= firstFigure || cell.matches("-?[0-9.,]+");
             }
         }
         var text = new StringBuilder();

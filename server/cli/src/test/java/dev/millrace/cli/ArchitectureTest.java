@@ -20,6 +20,8 @@ class ArchitectureTest {
             .definedBy("dev.millrace.cli.run..")
             .layer("cluster")
             .definedBy("dev.millrace.cli.cluster..")
+            .layer("survey")
+            .definedBy("dev.millrace.cli.survey..")
             .layer("offsets")
             .definedBy("dev.millrace.cli.offsets..")
             .layer("deploy")
@@ -34,14 +36,16 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("cluster")
             .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("survey")
+            .mayOnlyBeAccessedByLayers("command")
             .whereLayer("offsets")
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("deploy")
-            .mayOnlyBeAccessedByLayers("command", "offsets", "run")
+            .mayOnlyBeAccessedByLayers("command", "offsets", "run", "survey")
             .whereLayer("client")
-            .mayOnlyBeAccessedByLayers("command", "offsets", "deploy")
+            .mayOnlyBeAccessedByLayers("command", "offsets", "deploy", "survey")
             .whereLayer("access")
-            .mayOnlyBeAccessedByLayers("command", "run", "cluster");
+            .mayOnlyBeAccessedByLayers("command", "run", "cluster", "survey");
 
     @ArchTest
     static final ArchRule only_the_commands_know_how_arguments_are_parsed = noClasses()

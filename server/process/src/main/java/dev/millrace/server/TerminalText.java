@@ -53,6 +53,18 @@ public final class TerminalText {
         return line.codePoints().map(TerminalText::columns).sum();
     }
 
+    /** Returns the start of a line that fits into these columns. */
+    public static String clip(String line, int columnsMax) {
+        int used = 0;
+        for (int i = 0; i < line.length(); i = line.offsetByCodePoints(i, 1)) {
+            used += columns(line.codePointAt(i));
+            if (used > columnsMax) {
+                return line.substring(0, i);
+            }
+        }
+        return line;
+    }
+
     private static int columns(int character) {
         return switch (Character.getType(character)) {
             case Character.NON_SPACING_MARK, Character.ENCLOSING_MARK, Character.FORMAT -> 0;

@@ -11,13 +11,30 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The options that name a cluster and the settings of its clients. */
 public final class BrokerOptions {
 
+    private static final String DEFAULT_SERVERS = "127.0.0.1:9092";
+
     private BrokerOptions() {}
+
+    /** Adds the options of {@link #accessOrDefault}. */
+    public static Options addTo(Options options) {
+        return options.addOption(Command.valued(
+                        "bootstrap-servers",
+                        "HOST:PORT,...",
+                        "Brokers of any cluster. Default: " + DEFAULT_SERVERS + "."))
+                .addOption(commandConfig());
+    }
+
+    /** Returns the cluster of the options, or else that of a server without settings. */
+    public static BrokerAccess accessOrDefault(Invocation invocation) throws UsageException {
+        return access(invocation).orElse(BrokerAccess.of(DEFAULT_SERVERS));
+    }
 
     public static Option commandConfig() {
         return Command.valued(

@@ -1,6 +1,7 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.client.RestClient;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** A command that calls a worker's REST API. */
@@ -11,15 +12,22 @@ public abstract class RestCommand extends ResultCommand {
 
     @Override
     public final Options options() {
-        return super.options()
-                .addOption(Command.valued(
-                        "url", "URL", "The REST API of any worker. Default: MILLRACE_URL, or " + DEFAULT_URL + "."));
+        return super.options().addOption(urlOption());
     }
 
     @Override
     protected final Result run(Invocation invocation) throws Exception {
-        String url = invocation.value("url").orElseGet(RestCommand::defaultUrl);
-        return run(invocation, new RestClient(url));
+        return run(invocation, client(invocation));
+    }
+
+    public static Option urlOption() {
+        return Command.valued(
+                "url", "URL", "The REST API of any worker. Default: MILLRACE_URL, or " + DEFAULT_URL + ".");
+    }
+
+    /** Returns a client for the worker of {@link #urlOption}. */
+    public static RestClient client(Invocation invocation) throws UsageException {
+        return new RestClient(invocation.value("url").orElseGet(RestCommand::defaultUrl));
     }
 
     static String defaultUrl() {

@@ -6,10 +6,12 @@ import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
+import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -76,15 +78,24 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
     }
 
     public static DeploymentDescription read(RestClient client, String deployment) {
+        return new DeploymentDescription(
+                deployment,
+                read(client, Selection.ofDeployment(client, deployment).parts(client)));
+    }
+
+    /** Returns all connectors and jobs of a worker. */
+    public static List<Part> allParts(RestClient client) {
         var connectors = new Connectors(client);
+        return read(client, connectors.summaries(connectors.names()));
+    }
+
+    private static List<Part> read(RestClient client, Map<String, ConnectorSummary> summaries) {
+        var connectors = new Connectors(client);
+        var masking = new Masking(client);
         List<Part> parts = new ArrayList<>();
-        Selection.ofDeployment(client, deployment)
-                .parts(client)
-                .forEach((name, summary) -> parts.add(Part.of(
-                        connectors.status(name),
-                        summary.state(),
-                        connectors.details(name).orElse(MissingNode.getInstance()))));
-        return new DeploymentDescription(deployment, parts);
+        summaries.forEach((name, summary) -> parts.add(Part.of(
+                masking.status(name), summary.state(), connectors.details(name).orElse(MissingNode.getInstance()))));
+        return parts;
     }
 
     public List<String> lines(boolean traces) {

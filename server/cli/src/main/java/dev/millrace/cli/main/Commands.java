@@ -18,6 +18,10 @@ import dev.millrace.cli.command.deploy.TargetStateCommand;
 import dev.millrace.cli.command.dlq.DlqListCommand;
 import dev.millrace.cli.command.dlq.DlqReplayCommand;
 import dev.millrace.cli.command.dlq.DlqShowCommand;
+import dev.millrace.cli.command.groups.GroupsCommand;
+import dev.millrace.cli.command.groups.GroupsDeleteCommand;
+import dev.millrace.cli.command.groups.GroupsDescribeCommand;
+import dev.millrace.cli.command.groups.GroupsResetCommand;
 import dev.millrace.cli.command.offsets.OffsetsGetCommand;
 import dev.millrace.cli.command.offsets.OffsetsResetCommand;
 import dev.millrace.cli.command.offsets.OffsetsSetCommand;
@@ -41,6 +45,14 @@ import dev.millrace.cli.command.schemas.SchemasRegisterCommand;
 import dev.millrace.cli.command.schemas.SchemasShowCommand;
 import dev.millrace.cli.command.schemas.SchemasVersionsCommand;
 import dev.millrace.cli.command.server.ServerCommand;
+import dev.millrace.cli.command.topics.TopCommand;
+import dev.millrace.cli.command.topics.TopicsCommand;
+import dev.millrace.cli.command.topics.TopicsConfigureCommand;
+import dev.millrace.cli.command.topics.TopicsCreateCommand;
+import dev.millrace.cli.command.topics.TopicsDeleteCommand;
+import dev.millrace.cli.command.topics.TopicsDescribeCommand;
+import dev.millrace.cli.command.topics.TopicsEmptyCommand;
+import dev.millrace.cli.command.topics.TopicsGrowCommand;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
 
@@ -69,7 +81,12 @@ final class Commands {
                         new HistoryCommand(),
                         new RollbackCommand(),
                         new ExportCommand()),
-                Task.of("Operate", "see states, rates and lag", new GetCommand(), new DescribeCommand()),
+                Task.of(
+                        "Operate",
+                        "see states, rates and lag",
+                        new GetCommand(),
+                        new DescribeCommand(),
+                        new TopCommand()),
                 Task.of(
                         "Operate",
                         "control what runs",
@@ -91,8 +108,23 @@ final class Commands {
                         new DlqShowCommand(),
                         new DlqReplayCommand()),
                 Task.of("Data", "read and write records", new TailCommand(), new ProduceCommand()),
-                Task.of("Data", "manage topics"),
-                Task.of("Data", "manage consumer groups"),
+                Task.of(
+                        "Data",
+                        "manage topics",
+                        new TopicsCommand(),
+                        new TopicsDescribeCommand(),
+                        new TopicsCreateCommand(),
+                        new TopicsConfigureCommand(),
+                        new TopicsGrowCommand(),
+                        new TopicsEmptyCommand(),
+                        new TopicsDeleteCommand()),
+                Task.of(
+                        "Data",
+                        "manage consumer groups",
+                        new GroupsCommand(),
+                        new GroupsDescribeCommand(),
+                        new GroupsResetCommand(),
+                        new GroupsDeleteCommand()),
                 Task.of(
                         "Data",
                         "see schemas",

@@ -43,7 +43,7 @@ final class Console {
     synchronized void progress(String progress, long nowMs) {
         String text = TerminalText.line(progress);
         if (rewrites) {
-            out.print("\r\033[2K" + clipped(text));
+            out.print("\r\033[2K" + TerminalText.clip(text, columns));
             out.flush();
             progressShown = true;
         } else if (nowMs - lastPlainMs >= PLAIN_INTERVAL_MS && !text.equals(lastPlain)) {
@@ -52,14 +52,6 @@ final class Console {
             lastPlainMs = nowMs;
             lastPlain = text;
         }
-    }
-
-    private String clipped(String text) {
-        String clipped = text;
-        while (TerminalText.columns(clipped) > columns) {
-            clipped = clipped.substring(0, clipped.offsetByCodePoints(clipped.length(), -1));
-        }
-        return clipped;
     }
 
     /** Removes the line of progress, so that other output starts at its beginning. */

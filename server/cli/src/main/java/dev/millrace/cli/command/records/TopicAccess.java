@@ -45,20 +45,16 @@ final class TopicAccess {
 
     TopicAccess(Invocation invocation) throws UsageException {
         this.invocation = invocation;
-        this.brokers = BrokerOptions.access(invocation).orElse(BrokerAccess.of("127.0.0.1:9092"));
+        this.brokers = BrokerOptions.accessOrDefault(invocation);
         this.keyFormat = format(invocation, "key-format");
         this.valueFormat = format(invocation, "value-format");
         Logs.hideClientRetries();
     }
 
     static Options addOptions(Options options) {
-        return options.addOption(
-                        Command.valued("key-format", "FORMAT", "One of " + Format.names() + ". Default: auto."))
-                .addOption(Command.valued("value-format", "FORMAT", "The same for values."))
-                .addOption(Command.valued(
-                        "bootstrap-servers", "HOST:PORT,...", "Brokers of any cluster. Default: 127.0.0.1:9092."))
-                .addOption(BrokerOptions.commandConfig())
-                .addOption(RegistryOptions.url());
+        options.addOption(Command.valued("key-format", "FORMAT", "One of " + Format.names() + ". Default: auto."))
+                .addOption(Command.valued("value-format", "FORMAT", "The same for values."));
+        return BrokerOptions.addTo(options).addOption(RegistryOptions.url());
     }
 
     private static Format format(Invocation invocation, String option) throws UsageException {

@@ -1,0 +1,38 @@
+package dev.millrace.cli.command;
+
+import dev.millrace.console.cluster.Orders;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.function.Predicate;
+import org.apache.commons.cli.Options;
+
+/** The options that search and sort a list. */
+public final class ListOptions {
+    private ListOptions() {}
+
+    public static Options of(Orders<?> orders) {
+        return new Options()
+                .addOption(Command.valued("search", "TEXT", "Only the names that contain this text, in any case."))
+                .addOption(Command.valued(
+                        "sort",
+                        "COLUMN",
+                        choices(orders) + ": the order, with the largest figure first. Default: name."));
+    }
+
+    public static Predicate<String> search(Invocation invocation) throws UsageException {
+        String text = invocation.value("search").orElse("").toLowerCase(Locale.ROOT);
+        return name -> name.toLowerCase(Locale.ROOT).contains(text);
+    }
+
+    public static <T> Comparator<T> order(Invocation invocation, Orders<T> orders) throws UsageException {
+        String column = invocation.value("sort").orElse("name");
+        if (!orders.columns().contains(column)) {
+            throw new UsageException("--sort " + column + ": expected " + choices(orders));
+        }
+        return orders.by(column, !column.equals("name"));
+    }
+
+    private static String choices(Orders<?> orders) {
+        return String.join(", ", orders.columns()).replaceFirst(", ([^,]*)$", " or $1");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.millrace.cli.command.groups;
+
+import dev.millrace.cli.command.BrokerCommand;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.survey.Cells;
+import dev.millrace.cli.survey.Survey;
+import dev.millrace.console.cluster.groups.GroupSummary;
+import java.util.List;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace groups delete}: deletes groups. */
+public final class GroupsDeleteCommand extends BrokerCommand {
+    @Override
+    public String name() {
+        return "groups delete";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME...";
+    }
+
+    @Override
+    public String description() {
+        return "Deletes groups without members, with their offsets.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options().addOption(Command.dryRun());
+    }
+
+    @Override
+    protected Result run(Invocation invocation, Survey cluster) throws UsageException {
+        List<String> names = names(invocation);
+        List<GroupSummary> deleted =
+                cluster.groupChanges(invocation.has("dry-run")).delete(names);
+        return changed(
+                invocation,
+                deleted,
+                deleted.stream()
+                        .map(group -> "group " + group.name() + " " + is(invocation) + " deleted with its offsets in "
+                                + Cells.count(group.topics().size(), "topic"))
+                        .toList());
+    }
+}

@@ -1,0 +1,2 @@
+/** {@code millrace groups} and its subcommands. */
+package dev.millrace.cli.command.groups;

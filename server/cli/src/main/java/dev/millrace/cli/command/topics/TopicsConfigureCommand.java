@@ -1,0 +1,60 @@
+package dev.millrace.cli.command.topics;
+
+import dev.millrace.cli.command.BrokerCommand;
+import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.survey.Survey;
+import dev.millrace.console.cluster.topics.TopicChanges;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace topics configure}: changes the settings of a topic. */
+public final class TopicsConfigureCommand extends BrokerCommand {
+    @Override
+    public String name() {
+        return "topics configure";
+    }
+
+    @Override
+    public String arguments() {
+        return "NAME";
+    }
+
+    @Override
+    public String description() {
+        return "Changes settings of a topic, all or none.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options()
+                .addOption(Command.valued("set", "SETTING=VALUE", "A new value. May be given several times."))
+                .addOption(Command.valued(
+                        "unset", "SETTING", "A setting that returns to its default. May be given several times."))
+                .addOption(Command.dryRun());
+    }
+
+    @Override
+    protected Result run(Invocation invocation, Survey cluster) throws UsageException {
+        String name = invocation.requiredArgument("NAME");
+        Map<String, String> set = invocation.assignments("set");
+        List<String> unset = invocation.values("unset");
+        if (set.isEmpty() && unset.isEmpty()) {
+            throw new UsageException("--set or --unset is missing: name a setting");
+        }
+        List<TopicChanges.SettingChange> changes =
+                cluster.topicChanges(invocation.has("dry-run")).configure(name, set, unset);
+        List<String> lines = changes.stream()
+                .map(change -> change.name() + ": " + Objects.toString(change.from(), "none") + " -> "
+                        + Objects.toString(change.to(), "the default"))
+                .toList();
+        return changed(
+                invocation,
+                changes,
+                lines.isEmpty() ? List.of("topic " + name + " has these settings already") : lines);
+    }
+}

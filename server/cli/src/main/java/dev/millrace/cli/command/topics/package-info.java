@@ -1,0 +1,2 @@
+/** {@code millrace topics} and its subcommands. */
+package dev.millrace.cli.command.topics;
