@@ -1,8 +1,9 @@
-import { html, useState } from '../lib/preact.js';
+import { html, useEffect, useState } from '../lib/preact.js';
 import { toggleTheme, useDark } from '../lib/theme.js';
 import { ROUTES, SECTIONS } from '../routes.js';
 import { Button } from '../ui/button.js';
 import { Icon } from '../ui/icon.js';
+import { Jump } from './jump.js';
 
 const sections = SECTIONS.filter(section => ROUTES.some(route => route.path === section.path));
 
@@ -13,6 +14,7 @@ const sections = SECTIONS.filter(section => ROUTES.some(route => route.path === 
 export function Navigation({ segments }) {
   const [open, setOpen] = useState(false);
   const dark = useDark();
+  useEffect(() => setOpen(false), [JSON.stringify(segments)]);
   const current = segments[0] === 'pipelines' ? '' : segments[0] ?? '';
   return html`
     <aside class="side-bar ${open ? 'open' : ''}">
@@ -20,6 +22,7 @@ export function Navigation({ segments }) {
         <a href="#/"><img src="logo.svg" alt="" width="22" height="22" />Millrace</a>
         <${Button} kind="quiet" icon=${open ? 'close' : 'menu'} label="Menu" aria-expanded=${open} onClick=${() => setOpen(!open)} />
       </div>
+      <${Jump} />
       <nav aria-label="Sections" onClick=${() => setOpen(false)}>
         ${sections.map(({ path, label, icon }) => html`
           <a href="#/${path}" aria-current=${path === current ? 'page' : undefined}><${Icon} name=${icon} />${label}</a>`)}

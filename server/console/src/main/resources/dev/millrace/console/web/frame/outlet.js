@@ -7,7 +7,8 @@ import { Empty, Failure, Loading } from '../ui/states.js';
 const MISSING = {
   worker: html`
     <${Empty} icon="connector" title="This node has no Connect worker">
-      Pipelines, connectors and jobs are in the console of a node with <code>connect</code> in <code>process.roles</code>.
+      <p>Pipelines, connectors and jobs are in the console of a node with <code>connect</code> in <code>process.roles</code>.</p>
+      <p>This node shows the cluster's <a href="#/topics">topics</a>, <a href="#/groups">groups</a> and <a href="#/nodes">nodes</a>.</p>
     <//>`,
   registry: html`
     <${Empty} icon="schema" title="This node has no schema registry">

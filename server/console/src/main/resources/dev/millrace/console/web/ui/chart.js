@@ -10,6 +10,8 @@ import { Failure } from './states.js';
 /** The number of --series-N tokens. */
 const COLORS = 6;
 
+const CHARACTER_PIXELS = 7;
+
 async function loadLibrary() {
   const [module] = await Promise.all([import('../vendor/uplot.js'), loadStyles(import.meta.resolve('../vendor/uplot.css'))]);
   return module.default;
@@ -43,7 +45,8 @@ function options(element, labels, formatValue, height) {
     axes: [
       { ...axis, size: 24, space: 80, grid: { show: false },
         values: (_, ticks, _axis, _space, step) => ticks.map(s => format.time(s * 1000).slice(step < 86_400 ? 11 : 5, step < 60 ? 19 : 16)) },
-      { ...axis, size: 68, grid: { stroke: color(element, '--border'), width: 1 }, values: (_, ticks) => ticks.map(formatValue) },
+      { ...axis, grid: { stroke: color(element, '--border'), width: 1 }, values: (_, ticks) => ticks.map(formatValue),
+        size: (_, values) => 12 + CHARACTER_PIXELS * Math.max(2, ...(values ?? []).map(each => each.length)) },
     ],
     series: [
       { label: 'Time', value: (_, s) => s === null ? format.UNKNOWN : format.time(s * 1000).slice(11) },

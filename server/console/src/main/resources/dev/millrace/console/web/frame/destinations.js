@@ -1,0 +1,54 @@
+import { about } from '../lib/about.js';
+import { api, messageOf } from '../lib/api.js';
+import { href } from '../lib/router.js';
+import { SECTIONS } from '../routes.js';
+
+/** @typedef {{label: string, kind: string, icon: import('../ui/icon.js').IconName, link: string}} Destination */
+
+const FOUND_MAX = 5;
+
+/**
+ * @param {string} label
+ * @param {string} kind
+ * @param {Destination['icon']} icon
+ * @returns {Destination}
+ */
+const named = (label, kind, icon) => ({ label, kind, icon, link: href([`${kind.toLowerCase()}s`, label]) });
+
+/**
+ * The lists that have a page for each name. A list that is still being read answers null.
+ * @type {{route: string, needs?: 'worker' | 'registry', found: (answer: any) => Destination[]}[]}
+ */
+const LISTS = [
+  { route: 'pipelines', needs: 'worker', found: ({ value }) => value.flatMap((/** @type {{name: string | null}} */ { name }) =>
+    name ? [named(name, 'Pipeline', 'pipeline')] : []) },
+  { route: 'connectors', needs: 'worker', found: ({ items }) => items.map((/** @type {{name: string, type: string}} */ { name, type }) =>
+    type === 'job' ? named(name, 'Job', 'job') : named(name, 'Connector', 'connector')) },
+  { route: 'topics', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) => named(name, 'Topic', 'topic')) },
+  { route: 'groups', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) => named(name, 'Group', 'group')) },
+  { route: 'schemas', needs: 'registry', found: ({ items }) => items.map((/** @type {{subject: string}} */ { subject }) =>
+    named(subject, 'Schema', 'schema')) },
+];
+
+/** @type {(search: string) => (destination: Destination) => boolean} */
+export const contains = search => ({ label }) => label.toLowerCase().includes(search.toLowerCase());
+
+/** @type {Destination[]} */
+export const PAGES = SECTIONS.map(({ path, label, icon }) => ({ label, kind: 'Page', icon, link: `#/${path}` }));
+
+/**
+ * Asks all lists for names that contain a text. A list that fails does not hide the others.
+ * @param {string} search
+ * @param {AbortSignal} signal
+ */
+export async function findNames(search, signal) {
+  const lists = LISTS.filter(({ needs }) => search && (!needs || about[needs]));
+  const answers = await Promise.allSettled(lists.map(async ({ route, found }) => {
+    const answer = await api.get(route, { query: { q: search, limit: FOUND_MAX }, signal });
+    return answer ? found(answer).filter(contains(search)).slice(0, FOUND_MAX) : [];
+  }));
+  return {
+    names: answers.flatMap(each => each.status === 'fulfilled' ? each.value : []),
+    failure: answers.flatMap(each => each.status === 'rejected' ? [messageOf(each.reason)] : [])[0],
+  };
+}
