@@ -1,6 +1,7 @@
 package dev.millrace.console.api;
 
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.connectors.ConnectorDetails;
 import dev.millrace.console.connectors.ConnectorRow;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class ConnectorsResource {
 
-    /** A page of the list. The counts are those of all connectors. */
+    /** A page of the list. The counts are those of all connectors, or with the type {@code job} of all jobs. */
     public record Page(int total, List<ConnectorRow> items, Counts counts) {}
 
     /** The numbers of connectors by their health. */
@@ -46,7 +47,7 @@ public final class ConnectorsResource {
     @GET
     public Page list(@Context UriInfo uri, @QueryParam("type") @Nullable String type) {
         ListQuery query = ListQuery.of(uri);
-        List<ConnectorRow> all = views().rows();
+        List<ConnectorRow> all = views().rows(ConnectorType.JOB.toString().equals(type));
         List<ConnectorRow> found = all.stream()
                 .filter(row -> type == null || row.type().toString().equals(type))
                 .filter(row -> query.finds(row.name()) || query.finds(Objects.requireNonNullElse(row.deployment(), "")))

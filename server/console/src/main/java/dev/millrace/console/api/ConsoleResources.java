@@ -26,6 +26,7 @@ public final class ConsoleResources {
         resources.add(new ConnectorsResource(context));
         resources.add(new OffsetsResource(context));
         resources.add(new NamesResource(context));
+        resources.add(new JobsResource(context));
         return resources;
     }
 }

@@ -43,8 +43,8 @@ public final class ConnectorViews {
         this.committedLags = cluster.snapshot(new CommittedLags(worker, this::withoutLag, LAGS_TIME_MAX)::read);
     }
 
-    /** Returns the sources and sinks. Jobs have a list of their own. */
-    public List<ConnectorRow> rows() {
+    /** Returns the jobs, or else the sources and sinks. */
+    public List<ConnectorRow> rows(boolean jobs) {
         Deadline deadline = Deadline.after(WAIT);
         Map<String, String> deployments = known(owners, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
@@ -53,7 +53,7 @@ public final class ConnectorViews {
             return row(
                     details.lag() == null ? details.withLag(lags.get(name)) : details, failures(details), deployments);
         });
-        rows.removeIf(row -> row.type() == ConnectorType.JOB);
+        rows.removeIf(row -> (row.type() == ConnectorType.JOB) != jobs);
         return rows;
     }
 
@@ -89,10 +89,10 @@ public final class ConnectorViews {
         return ConnectorRow.hasFailed(details) ? Failure.in(worker.status(details.name())) : List.of();
     }
 
-    /** Returns the sinks whose tasks don't measure a lag, the failed ones first. */
+    /** Returns the sinks and jobs whose tasks don't measure a lag, the failed ones first. */
     private List<String> withoutLag() {
         return ofEach(worker::measuredDetails).stream()
-                .filter(details -> details.type() == ConnectorType.SINK && details.lag() == null)
+                .filter(details -> details.type().inKafkaConnect() == ConnectorType.SINK && details.lag() == null)
                 .sorted(Comparator.comparing(details -> !ConnectorRow.hasFailed(details)))
                 .map(StatusDetails::name)
                 .toList();

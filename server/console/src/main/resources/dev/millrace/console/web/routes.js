@@ -20,6 +20,8 @@ export const ROUTES = [
   { path: 'schemas/:subject', needs: 'registry', page: () => import('./pages/schemas/subject.js') },
   { path: 'nodes', page: () => import('./pages/nodes/nodes.js') },
   { path: 'nodes/:id', page: () => import('./pages/nodes/node.js') },
+  { path: 'jobs', needs: 'worker', page: () => import('./pages/jobs/list.js') },
+  { path: 'jobs/:name', needs: 'worker', page: () => import('./pages/jobs/job.js') },
 ];
 
 /**

@@ -1,26 +1,14 @@
-import {
-  ApiError, Button, Empty, href, html, Loaded, Loading, navigate, Notice, PageHeader, path, Status, Tabs, useApi, useEffect,
-} from '../../ui/index.js';
+import { ApiError, href, html, Loaded, navigate, PageHeader, Status, Tabs, useApi, useEffect } from '../../ui/index.js';
 import { Actions } from './actions.js';
 import { DeadLetters } from './dead-letters.js';
 import { History } from './history.js';
+import { Missing } from './missing.js';
 import { Offsets } from './offsets.js';
 import { Overview } from './overview.js';
 import { Settings } from './settings.js';
 import { CRUMBS, shortName } from './shared.js';
 
 /** @typedef {import('./shared.js').Details} Details */
-
-/**
- * Offers the history of a deleted connector.
- * @param {{name: string}} props
- */
-function Missing({ name }) {
-  const { data, loading } = useApi(path`/deploy/connectors/${name}/history`, {}, { intervalMs: 0 });
-  if (loading) return html`<${Loading} />`;
-  return data ? html`<${Notice}>This connector is deleted. Its history can restore it.<//><${History} name=${name} />` : html`
-    <${Empty} icon="search" title="There is no such connector"><${Button} href=${href(['connectors'])}>All connectors<//><//>`;
-}
 
 /** @param {{details: Details}} props */
 function Content({ details }) {

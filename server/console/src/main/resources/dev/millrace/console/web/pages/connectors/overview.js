@@ -5,15 +5,31 @@ import {
 /** @typedef {import('./shared.js').Details} Details */
 /** @typedef {import('./shared.js').Part} Part */
 
-/** @param {number | null | undefined} task */
-const labelOf = task => task === null || task === undefined ? 'Connector' : `Task ${task}`;
+/** @typedef {{whole: string, part: string}} Nouns */
+
+/** To the worker, a job is a connector whose tasks are its instances. */
+const JOB = { whole: 'Job', part: 'Instance' };
+const CONNECTOR = { whole: 'Connector', part: 'Task' };
+
+/** @type {(task: number | null | undefined, nouns: Nouns) => string} */
+const labelOf = (task, { whole, part }) => task === null || task === undefined ? whole : `${part} ${task}`;
+
+/** @type {(parts: Part[], figure: (activity: Part['activity']) => unknown) => number} */
+const sum = (parts, figure) => parts.reduce((total, part) => total + Number(figure(part.activity) ?? 0), 0);
+
+/**
+ * Returns the state, or the phase in which a job's instance does not process yet.
+ * @param {Part} part
+ */
+const stateOf = ({ state, activity: { job } }) => state === 'RUNNING' && job && job.phase !== 'PROCESSING' ? job.phase : state;
 
 /**
  * Says why a part moves no records, and when it restarts.
  * @param {Part} part
  */
-function remarks({ activity: { waits_for: awaited, blocked_since: blockedMs, next_restart_at: restartMs, restarts } }) {
+function remarks({ activity: { waits_for: awaited, blocked_since: blockedMs, next_restart_at: restartMs, restarts, job } }) {
   return [
+    job?.missing_topics.length && `Waits for input topics that don't exist: ${job.missing_topics.join(', ')}.`,
     awaited.length > 0 && `Waits for ${awaited.join(', ')} to catch up.`,
     blockedMs !== null && `Blocked in a call that began ${format.ago(blockedMs)}.`,
     restarts > 0 && `${format.count(restarts, 'automatic restart')} in a row.`,
@@ -21,30 +37,31 @@ function remarks({ activity: { waits_for: awaited, blocked_since: blockedMs, nex
   ].filter(Boolean).join(' ');
 }
 
-/** @param {{name: string, parts: Part[], sink: boolean}} props */
-function Tasks({ name, parts, sink }) {
+/** @param {{name: string, parts: Part[], hasLag: boolean, nouns: Nouns}} props */
+function Tasks({ name, parts, hasLag, nouns }) {
+  const noun = nouns.part.toLowerCase();
   /** @type {(figure: (flow: Part['activity']['flow']) => unknown) => (part: Part) => unknown} */
   const ofTask = figure => part => part.id === undefined ? '' : figure(part.activity.flow);
   /** @param {Part} part */
   const restart = ({ id }) => id === undefined ? '' : html`
-    <${ActionButton} kind="quiet" icon="refresh" label="Restart task" title="Restart task ${id} of ${name}?" confirm="Restart"
-      done="Task ${id} restarts" command=${command('restart', [name], { task: id })}
+    <${ActionButton} kind="quiet" icon="refresh" label="Restart ${noun}" title="Restart ${noun} ${id} of ${name}?" confirm="Restart"
+      done="${nouns.part} ${id} restarts" command=${command('restart', [name], { task: id })}
       run=${() => api.post(path`/connectors/${name}/tasks/${id}/restart`)} />`;
   /** @type {import('../../ui/table.js').Column<Part>[]} */
   const columns = [
-    { key: 'id', label: 'Part', class: 'nowrap', render: part => labelOf(part.id) },
-    { key: 'state', label: 'State', render: part => html`<${Status} state=${part.state} />` },
+    { key: 'id', label: 'Part', class: 'nowrap', render: part => labelOf(part.id, nouns) },
+    { key: 'state', label: 'State', render: part => html`<${Status} state=${stateOf(part)} />` },
     { key: 'worker_id', label: 'Worker', secondary: true },
     { key: 'records', label: 'Records', numeric: true, secondary: true, render: ofTask(flow => format.number(flow.records)) },
     { key: 'rate', label: 'Rate', numeric: true, secondary: true, render: ofTask(flow => format.rate(flow.records_per_second)) },
-    ...sink ? [{ key: 'lag', label: 'Lag', numeric: true, secondary: true, render: ofTask(flow => format.number(flow.lag)) }] : [],
+    ...hasLag ? [{ key: 'lag', label: 'Lag', numeric: true, secondary: true, render: ofTask(flow => format.number(flow.lag)) }] : [],
     {
       key: 'progress', label: 'Last record', numeric: true, secondary: true,
       render: part => part.ms_since_progress === null ? '' : format.ago(Date.now() - part.ms_since_progress),
     },
     { key: 'restart', label: '', numeric: true, render: restart },
   ];
-  return html`<${Table} label="Tasks" columns=${columns} rows=${parts} rowKey=${(/** @type {Part} */ part) => part.id} details=${remarks} />`;
+  return html`<${Table} label="${nouns.part}s" columns=${columns} rows=${parts} rowKey=${(/** @type {Part} */ part) => part.id} details=${remarks} />`;
 }
 
 /** @param {{title: string, hint: string, findings: {origin: string, text: string}[]}} props */
@@ -55,37 +72,52 @@ function Findings({ title, hint, findings }) {
     <//>`;
 }
 
+/** @param {{parts: Part[]}} props */
+function JobTiles({ parts }) {
+  const dropped = /** @type {const} */ (['late', 'unmatched', 'invalid'])
+    .map(reason => ({ reason, count: sum(parts, ({ job }) => job?.dropped[reason]) }))
+    .filter(({ count }) => count > 0);
+  return html`
+    <${Tile} label="Written" value=${format.number(sum(parts, ({ job }) => job?.produced))} />
+    <${Tile} label="Dropped" value=${format.number(dropped.reduce((total, { count }) => total + count, 0))} tone=${dropped.length ? 'warn' : undefined}
+      hint=${dropped.map(({ reason, count }) => `${format.number(count)} ${reason}`).join(', ')} />`;
+}
+
 /** @param {{details: Details}} props */
 export function Overview({ details: { row, parts, failures, pastFailures, topics } }) {
   const sink = row.type === 'sink';
-  const records = parts.reduce((sum, part) => sum + Number(part.activity.flow.records), 0);
+  const job = row.type === 'job';
+  const nouns = job ? JOB : CONNECTOR;
+  const noun = nouns.part.toLowerCase();
   const warnings = parts.flatMap(({ id, state, activity }) => [
-    ...activity.warnings.map(text => ({ origin: labelOf(id), text })),
+    ...activity.warnings.map(text => ({ origin: labelOf(id, nouns), text })),
     ...activity.flow.last_error && state !== 'FAILED'
-      ? [{ origin: `${labelOf(id)}, last error of a record or write`, text: activity.flow.last_error }] : [],
+      ? [{ origin: `${labelOf(id, nouns)}, last error of a record or write`, text: activity.flow.last_error }] : [],
   ]);
   const recent = pastFailures.map(({ task, timeMs, worker, error }) =>
-    ({ origin: `${format.time(timeMs)}, ${labelOf(task).toLowerCase()} on ${worker}`, text: error }));
+    ({ origin: `${format.time(timeMs)}, ${labelOf(task, nouns).toLowerCase()} on ${worker}`, text: error }));
   return html`
     ${failures.map(({ task, cause, trace }) => html`
       <${Notice} key=${task} tone="bad">
-        <strong>${labelOf(task)} has failed:</strong> ${cause}
+        <strong>${labelOf(task, nouns)} has failed:</strong> ${cause}
         <details><summary>Stack trace</summary><${Code} text=${trace} /></details>
       <//>`)}
     <${Tiles}>
       <${Tile} label="Rate" value=${format.rate(row.rate)} />
-      ${sink && html`<${Tile} label="Lag" value=${format.number(row.lag)} />`}
-      <${Tile} label="Records" value=${format.number(records)} hint="since the tasks' start" />
+      ${(sink || job) && html`<${Tile} label="Lag" value=${format.number(row.lag)} />`}
+      <${Tile} label="Records" value=${format.number(sum(parts, ({ flow }) => flow.records))} hint="since the ${noun}s' start" />
+      ${job && html`<${JobTiles} parts=${parts} />`}
       <${Tile} label="Failed records" value=${format.number(row.failedRecords)} tone=${Number(row.failedRecords) ? 'warn' : undefined} />
-      <${Tile} label="Running tasks" value="${row.runningTasks} of ${row.tasks}" tone=${row.failedTasks ? 'bad' : undefined} />
+      <${Tile} label="Running ${noun}s" value="${row.runningTasks} of ${row.tasks}" tone=${row.failedTasks ? 'bad' : undefined} />
     <//>
     <${Findings} title="Warnings" hint="Since the last start" findings=${warnings} />
     <${ConnectorHistory} name=${row.name} height=${120} />
-    <${Section} title="Tasks"><${Tasks} name=${row.name} parts=${parts} sink=${sink} /><//>
-    <${Section} card title=${sink ? 'Input topics' : 'Output topics'}>
-      <div class="topic-links">
-        ${topics.length ? topics.map(topic => html`<a href=${href(['topics', topic])}>${topic}</a>`) : html`<span class="muted">None yet</span>`}
-      </div>
-    <//>
+    <${Section} title="${nouns.part}s"><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
+    ${!job && html`
+      <${Section} card title=${sink ? 'Input topics' : 'Output topics'}>
+        <div class="topic-links">
+          ${topics.length ? topics.map(topic => html`<a href=${href(['topics', topic])}>${topic}</a>`) : html`<span class="muted">None yet</span>`}
+        </div>
+      <//>`}
     <${Findings} title="Recent failures" hint="Newest first" findings=${recent} />`;
 }

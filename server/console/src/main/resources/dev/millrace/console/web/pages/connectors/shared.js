@@ -28,7 +28,8 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  * @property {number | null} ms_since_progress
  * @property {{
  *   flow: {records: Numeric, records_per_second: Numeric, failed_records: Numeric, lag: Numeric | null, last_error: string | null},
- *   restarts: number, next_restart_at: number | null, blocked_since: number | null, warnings: string[], waits_for: string[]}} activity
+ *   restarts: number, next_restart_at: number | null, blocked_since: number | null, warnings: string[], waits_for: string[],
+ *   job?: {phase: string, missing_topics: string[], produced: Numeric, dropped: Record<'late' | 'unmatched' | 'invalid', Numeric>}}} activity
  */
 /**
  * @typedef {object} Details
