@@ -24,7 +24,7 @@ const COLUMNS = [
   { key: 'timestampMs', label: 'Event time', class: 'job-time', render: sample => format.timeWithMs(sample.timestampMs) },
   { key: 'key', label: 'Key', class: 'mono job-text', render: sample => clamped(sample.key) },
   { key: 'value', label: 'Value', class: 'mono job-text', render: sample => clamped(sample.value) },
-  { key: 'position', label: 'Input record', class: 'job-text', render: origin },
+  { key: 'position', label: 'Input', class: 'job-text', render: origin },
 ];
 
 /** @param {{tally: import('./shared.js').Tally}} props */

@@ -15,7 +15,7 @@ const LINE_HEIGHT = 18;
  * @returns {GraphNode}
  */
 function sized(node, lines) {
-  const width = Math.max(node.title.length * 7.5 + (node.icon ? 22 : 0), ...lines.map(line => line.length * 6.5)) + 24;
+  const width = Math.max(node.title.length * 7.5 + (node.icon ? 22 : 0), ...lines.map(line => line.length * 7.5)) + 24;
   return {
     ...node,
     width: Math.round(Math.min(220, width)),
@@ -90,5 +90,8 @@ export function Topology({ name, inside }) {
   }
   return html`
     <${Graph} label="Topology" nodes=${nodes} edges=${edges} onSelect=${open} />
-    <p class="muted small">A topic opens its records, and a store its look-up.</p>`;
+    <p class="muted small">
+      A topic opens its records, and a store its look-up.
+      ${inside.otherWorkers.length > 0 && ' The counts are those of this worker.'}
+    </p>`;
 }
