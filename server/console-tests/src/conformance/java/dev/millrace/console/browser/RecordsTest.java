@@ -3,10 +3,13 @@ package dev.millrace.console.browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class RecordsTest extends BrowserCase {
@@ -37,6 +40,14 @@ class RecordsTest extends BrowserCase {
 
         browser.open("#/topics/records-live?record=0:1");
         browser.awaitTextIn("[aria-label=Value]", "1 MB", "the end");
+
+        browser.click("Close");
+        server.admin()
+                .deleteRecords(Map.of(new TopicPartition("records-live", 0), RecordsToDelete.beforeOffset(2)))
+                .all()
+                .get();
+        browser.awaitText("No records yet");
+        assertThat(Files.readString(server.log())).doesNotContain("no longer assigned");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.millrace.console.records.format.RecordDecoder;
 import dev.millrace.console.records.format.RecordLines;
 import dev.millrace.console.records.format.ShownRecord;
 import dev.millrace.console.records.read.ConsumerPool;
+import dev.millrace.console.records.read.Partitions;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.console.records.read.Scan;
 import dev.millrace.console.records.read.Start;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -50,6 +53,7 @@ public final class Records implements AutoCloseable {
             long passed,
             long remaining,
             @Nullable String cursor,
+            String beginnings,
             String ends,
             int partitions) {}
 
@@ -70,10 +74,13 @@ public final class Records implements AutoCloseable {
     public Found search(String topic, Search search) {
         Search.View view = search.view();
         RecordDecoder decoder = codecs.decoder(view.keyFormat(), view.valueFormat());
+        Supplier<Predicate<ConsumerRecord<byte[], byte[]>>> filters =
+                () -> RecordFilter.of(search.key(), search.filter(), decoder, codecs);
+        // Most requests of a live view find no new record, and its first request has checked the filter.
         var query = new Scan.Query(
                 topic,
                 search.partition(),
-                RecordFilter.of(search.key(), search.filter(), decoder, codecs),
+                search.since() == null ? filters.get() : RecordFilter.atFirstRecord(filters),
                 search.pageSize());
         Start start = search.start(Instant.now());
         return consumers.use(view.uncommitted(), consumer -> {
@@ -92,6 +99,7 @@ public final class Records implements AutoCloseable {
                     scan.size() - scan.remaining(),
                     scan.remaining(),
                     scan.cursor(),
+                    scan.beginnings(),
                     scan.ends(),
                     scan.partitions());
         });

@@ -3,6 +3,7 @@ package dev.millrace.console.records;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.format.Draft;
 import dev.millrace.console.records.format.RecordEncoder;
+import dev.millrace.console.records.read.Partitions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

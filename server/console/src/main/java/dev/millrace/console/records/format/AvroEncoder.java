@@ -1,5 +1,6 @@
 package dev.millrace.console.records.format;
 
+import dev.millrace.connector.values.JsonReader;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.console.schemas.SchemaFields;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -34,7 +35,11 @@ final class AvroEncoder {
                 .schema();
     }
 
-    byte[] encode(@Nullable Object value) throws ValueException {
+    /** Takes JSON. For a schema that is a string, the quotes may be left out. */
+    byte[] encode(String text) throws ValueException {
+        List<Schema> types = branches(schema);
+        boolean isBare = types.size() == 1 && types.get(0).getType() == Schema.Type.STRING && !text.startsWith("\"");
+        Object value = isBare ? text : JsonReader.read(text);
         if (value == null) {
             throw new ValueException("is null; send a tombstone for that");
         }
@@ -89,7 +94,7 @@ final class AvroEncoder {
         if (value == null || JsonProperties.NULL_VALUE.equals(value)) {
             return null;
         }
-        List<Schema> branches = field.schema().isUnion() ? branches(field.schema()) : List.of(field.schema());
+        List<Schema> branches = branches(field.schema());
         Schema type = branches.get(0);
         Object typed = value instanceof byte[] unscaled
                         && unscaled.length > 0
@@ -99,9 +104,8 @@ final class AvroEncoder {
         return branches.size() == 1 ? typed : Collections.singletonMap(type.getName(), typed);
     }
 
-    private static List<Schema> branches(Schema union) {
-        return union.getTypes().stream()
-                .filter(branch -> branch.getType() != Schema.Type.NULL)
-                .toList();
+    private static List<Schema> branches(Schema type) {
+        return (type.isUnion() ? type.getTypes() : List.of(type))
+                .stream().filter(branch -> branch.getType() != Schema.Type.NULL).toList();
     }
 }

@@ -66,7 +66,7 @@ final class PayloadEncoder {
                             .computeIfAbsent(
                                     schemaId(payload, StoredSchema.AVRO),
                                     id -> new AvroEncoder(topic, part, id, codecs))
-                            .encode(JsonReader.read(payload.text()));
+                            .encode(payload.text());
                 case JSON_SCHEMA -> prefixed(schemaId(payload, "JSON"), json(payload.text()));
                 case CONNECT_JSON -> envelope(payload);
                 case JSON -> json(payload.text());

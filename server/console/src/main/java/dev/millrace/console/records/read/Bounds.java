@@ -1,6 +1,5 @@
 package dev.millrace.console.records.read;
 
-import dev.millrace.console.records.Partitions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +36,7 @@ final class Bounds {
         partitions = (only == null ? IntStream.range(0, all.count()) : IntStream.of(only))
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
+        consumer.assign(partitions); // Or else it logs a warning for each end.
         beginnings = consumer.beginningOffsets(partitions, timeout);
         // For a consumer of committed records, a partition ends before its first open transaction.
         ends = consumer.endOffsets(partitions, timeout);
@@ -46,9 +46,17 @@ final class Bounds {
         return all.count();
     }
 
+    String beginnings() {
+        return text(beginnings);
+    }
+
     String ends() {
-        return Cursors.write(partitions.stream()
-                .map(partition -> new long[] {partition.partition(), end(partition)})
+        return text(ends);
+    }
+
+    private static String text(Map<TopicPartition, Long> offsets) {
+        return Cursors.write(offsets.entrySet().stream()
+                .map(entry -> new long[] {entry.getKey().partition(), entry.getValue()})
                 .toList());
     }
 

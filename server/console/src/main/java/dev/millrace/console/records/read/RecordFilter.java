@@ -14,6 +14,7 @@ import dev.millrace.console.records.format.RecordDecoder;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Header;
@@ -40,6 +41,21 @@ public final class RecordFilter {
             @Nullable String key, @Nullable String condition, RecordDecoder decoder, Codecs codecs) {
         Predicate<ConsumerRecord<byte[], byte[]>> ofKey = key == null ? record -> true : new KeyEquals(key, decoder);
         return condition == null || condition.isBlank() ? ofKey : ofKey.and(new Condition(condition, decoder, codecs));
+    }
+
+    /** Returns a filter that is made, and its condition compiled, when the first record comes. */
+    public static <T> Predicate<T> atFirstRecord(Supplier<Predicate<T>> filters) {
+        return new Predicate<>() {
+            private @Nullable Predicate<T> filter;
+
+            @Override
+            public boolean test(T record) {
+                if (filter == null) {
+                    filter = filters.get();
+                }
+                return filter.test(record);
+            }
+        };
     }
 
     /** Matches a key by its shown text, by equal JSON, or by the value of its only field. */

@@ -53,9 +53,8 @@ public final class Scan {
     private final Query query;
     private final LongSupplier clockMs;
     private final Fetcher fetcher;
-    private final String ends;
+    private final Bounds bounds;
     private final long size;
-    private final int partitions;
 
     /** The lanes that have offsets left. */
     private final PriorityQueue<Lane> lanes = new PriorityQueue<>(Lane::compare);
@@ -65,9 +64,7 @@ public final class Scan {
         this.query = query;
         this.clockMs = clockMs;
         this.fetcher = new Fetcher(consumer, query.filter(), clockMs, timeout);
-        var bounds = new Bounds(consumer, query.topic(), query.partition(), timeout);
-        this.ends = bounds.ends();
-        this.partitions = bounds.partitionsOfTopic();
+        this.bounds = new Bounds(consumer, query.topic(), query.partition(), timeout);
         bounds.lanes(start, query.pageSize()).forEach(this::queue);
         this.size = remaining();
     }
@@ -99,7 +96,7 @@ public final class Scan {
 
     /** Returns the number of the topic's partitions. */
     public int partitions() {
-        return partitions;
+        return bounds.partitionsOfTopic();
     }
 
     public boolean isFinished() {
@@ -122,7 +119,12 @@ public final class Scan {
 
     /** Returns the text for {@link Start.Since}: the ends of the partitions when this object was made. */
     public String ends() {
-        return ends;
+        return bounds.ends();
+    }
+
+    /** Returns the first offsets of the partitions, as {@code PARTITION:OFFSET} with commas. */
+    public String beginnings() {
+        return bounds.beginnings();
     }
 
     private void read(long deadlineMs, Tally tally) {

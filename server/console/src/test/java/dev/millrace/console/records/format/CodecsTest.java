@@ -74,6 +74,14 @@ class CodecsTest {
     }
 
     @Test
+    void takes_an_avro_string_with_or_without_quotes() {
+        REGISTRY.register("names-value", "[\"null\", \"string\"]", false);
+
+        assertThat(send("names", "1e3")).isEqualTo(send("names", "\"1e3\""));
+        assertRoundTrip(send("names", "1e3"), "avro", "\"1e3\"");
+    }
+
+    @Test
     void names_the_field_that_does_not_fit_the_schema() {
         assertThatThrownBy(() -> send("orders", ORDER.replace(".10", ".105"))).hasMessageContaining("field price ");
         assertThatThrownBy(() -> send("orders", ORDER.replace("\"count\":2", "\"count\":\"many\"")))

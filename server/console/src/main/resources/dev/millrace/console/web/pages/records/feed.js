@@ -100,13 +100,19 @@ const continued = (feed, page) => ({
   remaining: page.remaining,
 });
 
+/** @type {(text: string) => Record<number, number>} the offsets by their partitions */
+const offsets = text => Object.fromEntries(text.split(',').map(pair => pair.split(':').map(Number)));
+
 /** @type {(feed: Feed, page: any) => Partial<Feed>} */
 function arrived(feed, page) {
-  const rows = [...page.records, ...feed.rows];
+  const [beginnings, ends, before] = [page.beginnings, page.ends, feed.ends].map(offsets);
+  // Deleted records leave the list. A partition that has shrunk belongs to a new topic of the same name.
+  const kept = feed.rows.filter(({ partition, offset }) => offset >= beginnings[partition] && ends[partition] >= before[partition]);
+  const rows = [...page.records, ...kept];
   const rowsMax = Math.max(LIVE_ROWS_MAX, feed.wanted);
   return {
     ...counted(feed, page),
-    rows: page.records.length ? rows.slice(0, rowsMax) : feed.rows,
+    rows: rows.slice(0, rowsMax),
     ends: page.ends,
     skipped: feed.skipped + page.remaining,
     gapless: feed.gapless && !page.remaining && rows.length <= rowsMax,

@@ -5,7 +5,7 @@ import { placeOf } from './record-details.js';
 /** @typedef {import('./feed.js').ShownRecord} ShownRecord */
 
 /** @param {number} timestamp */
-function Time(timestamp) {
+function shortTime(timestamp) {
   const [day, time] = format.timeWithMs(timestamp).split(' ');
   const today = format.time(Date.now()).startsWith(day);
   return timestamp < 0 ? null : html`<span title="${day} ${time}">${today ? time : `${day} ${time?.slice(0, 8) ?? ''}`}</span>`;
@@ -23,7 +23,7 @@ function Cell(props) {
 export function RecordTable({ rows, ...table }) {
   /** @type {import('../../ui/table.js').Column<ShownRecord>[]} */
   const columns = [
-    { key: 'time', label: 'Time', class: 'nowrap muted record-time', secondary: true, render: row => Time(row.timestamp) },
+    { key: 'time', label: 'Time', class: 'nowrap muted record-time', secondary: true, render: row => shortTime(row.timestamp) },
     { key: 'place', label: 'Offset', numeric: true, render: row => html`<span class="faint">${row.partition}:</span>${String(row.offset)}` },
     { key: 'key', label: 'Key', class: 'record-key', render: row => html`<${Cell} payload=${row.key} absent="none" />` },
     { key: 'value', label: 'Value', class: 'record-value', render: row => html`<${Cell} payload=${row.value} absent="tombstone" />` },

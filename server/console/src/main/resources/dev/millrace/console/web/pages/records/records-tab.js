@@ -24,7 +24,7 @@ function RecordPanel({ topic, place, search, onEdit }) {
         ${(/** @type {ShownRecord} */ record) => html`
           <div class="row">
             <${Button} icon="edit" onClick=${() => onEdit(record)}>Edit and send<//>
-            <${Button} href=${href(['topics', topic], { from: 'offset', at: offset, partition, keyFormat, valueFormat })}>Read on from here<//>
+            <${Button} href=${href(['topics', topic], { from: 'offset', at: offset, partition, keyFormat, valueFormat })}>Read from here<//>
             <span class="grow" />
             <${CopyButton} text=${link.href} label="Copy the link" />
           </div>
@@ -100,7 +100,7 @@ export function RecordsTab({ topic }) {
               <${Button} icon="stop" onClick=${stop}>Stop<//>
             </div>`}
           ${feed.failed > 0 && html`
-            <${Notice} tone="warn">The filter failed on ${format.count(feed.failed, 'record')}, left out here. For ${feed.failure}<//>`}
+            <${Notice} tone="warn">The filter failed on ${format.count(feed.failed, 'record')}, which the list leaves out. Example: ${feed.failure}<//>`}
           <${RecordTable} rows=${feed.rows} isSelected=${(/** @type {ShownRecord} */ record) => placeOf(record) === query.record}
             onRowClick=${(/** @type {ShownRecord} */ record) => setQuery({ record: placeOf(record) }, { replace: false })}
             empty=${html`<${NoRecords} ...${{ feed, selective, searching, follows, newest }} />`} />

@@ -68,16 +68,14 @@ function PayloadFields({ label, payload, subject, rows, onChange }) {
 function HeaderFields({ headers, onChange }) {
   /** @type {(index: number, change: Partial<Header>) => void} */
   const change = (index, changed) => onChange(headers.map((header, i) => i === index ? { ...header, ...changed } : header));
-  return html`
-    ${headers.map(({ name, value }, i) => html`
-      <div class="header-fields">
-        <${TextField} label="Header ${i + 1}" mono value=${name} onChange=${(/** @type {string} */ text) => change(i, { name: text })} />
-        <${TextField} label="Value of header ${i + 1}${value && value.format !== 'text' ? ` (${value.format})` : ''}" mono
-          value=${value?.text ?? ''} placeholder=${value ? '' : 'null'}
-          onChange=${(/** @type {string} */ text) => change(i, { value: { format: value?.format ?? 'text', text } })} />
-        <${Button} kind="quiet" icon="trash" label="Remove header ${i + 1}" onClick=${() => onChange(headers.filter((_, other) => other !== i))} />
-      </div>`)}
-    <div><${Button} icon="plus" onClick=${() => onChange([...headers, { name: '', value: { format: 'text', text: '' } }])}>Add a header<//></div>`;
+  return headers.map(({ name, value }, i) => html`
+    <div class="header-fields">
+      <${TextField} label="Header ${i + 1}" mono value=${name} onChange=${(/** @type {string} */ text) => change(i, { name: text })} />
+      <${TextField} label="Value of header ${i + 1}${value && value.format !== 'text' ? ` (${value.format})` : ''}" mono
+        value=${value?.text ?? ''} placeholder=${value ? '' : 'null'}
+        onChange=${(/** @type {string} */ text) => change(i, { value: { format: value?.format ?? 'text', text } })} />
+      <${Button} kind="quiet" icon="trash" label="Remove header ${i + 1}" onClick=${() => onChange(headers.filter((_, other) => other !== i))} />
+    </div>`);
 }
 
 /**
@@ -108,11 +106,12 @@ export function SendDialog({ topic, partitions, original, onClose }) {
         done=${(/** @type {{partition: number, offset: number}} */ sent) => `Sent to partition ${sent.partition}, offset ${sent.offset}`}>
       <${PayloadFields} label="Key" payload=${key} subject=${subjectOf('key')} onChange=${setKey} />
       ${tombstone ? html`<p class="muted">A tombstone deletes its key from compacted topics, tables and the targets of sinks.</p>`
-        : html`<${PayloadFields} label="Value" rows=${8} payload=${value} subject=${subjectOf('value')} onChange=${setValue} />`}
-      <div class="payload-fields">
-        <div><${Checkbox} label="Tombstone: no value" checked=${tombstone} onChange=${setTombstone} /></div>
+        : html`<${PayloadFields} label="Value" rows=${7} payload=${value} subject=${subjectOf('value')} onChange=${setValue} />`}
+      <${HeaderFields} headers=${headers} onChange=${setHeaders} />
+      <div class="row send-options">
+        <${Button} icon="plus" onClick=${() => setHeaders([...headers, { name: '', value: { format: 'text', text: '' } }])}>Add a header<//>
+        <div class="grow"><${Checkbox} label="Tombstone: no value" checked=${tombstone} onChange=${setTombstone} /></div>
         <${SelectField} label="To partition" options=${partitionChoices(partitions, 'By the key')} value=${partition} onChange=${setPartition} />
       </div>
-      <${HeaderFields} headers=${headers} onChange=${setHeaders} />
     <//>`;
 }

@@ -22,7 +22,7 @@ function drawLine({ mark, text }) {
 export function Difference({ subject, from, to }) {
   /** @type {import('../../ui/table.js').Column<Change>[]} */
   const columns = [
-    { key: 'path', label: 'Field', class: 'mono' },
+    { key: 'path', label: 'Field', render: change => html`<code>${change.path}</code>` },
     { key: 'kind', label: 'Change', render: kind },
     { key: 'before', label: `Version ${from}` },
     { key: 'after', label: `Version ${to}` },

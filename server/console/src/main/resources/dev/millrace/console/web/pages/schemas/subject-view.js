@@ -18,9 +18,9 @@ export const typeLabel = type => ({ AVRO: 'Avro', JSON: 'JSON Schema', PROTOBUF:
 function Fields({ fields }) {
   /** @type {import('../../ui/table.js').Column<Field>[]} */
   const columns = [
-    { key: 'path', label: 'Field', class: 'mono' },
+    { key: 'path', label: 'Field', render: field => html`<code>${field.path}</code>` },
     { key: 'type', label: 'Type', render: field => html`${field.optional && html`<span class="muted">optional </span>`}${field.type}` },
-    { key: 'defaultValue', label: 'Default', class: 'mono' },
+    { key: 'defaultValue', label: 'Default', render: field => field.defaultValue && html`<code>${field.defaultValue}</code>` },
     ...fields.some(field => field.doc) ? [{ key: 'doc', label: 'Description', class: 'muted', secondary: true }] : [],
   ];
   return html`<${Table} label="Fields" columns=${columns} rows=${fields} />`;

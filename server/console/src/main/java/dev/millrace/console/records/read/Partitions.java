@@ -1,4 +1,4 @@
-package dev.millrace.console.records;
+package dev.millrace.console.records.read;
 
 import dev.millrace.connect.worker.RequestRefusedException;
 import java.time.Duration;
@@ -13,7 +13,7 @@ public record Partitions(String topic, int count) {
     public static Partitions of(Consumer<?, ?> consumer, String topic, Duration timeout) {
         List<?> found = Topic.isValid(topic) ? consumer.partitionsFor(topic, timeout) : List.of();
         if (found.isEmpty()) {
-            throw RequestRefusedException.notFound("topic " + topic + " does not exist: check its name, or create it");
+            throw RequestRefusedException.notFound("topic " + topic + " does not exist: check its name, or run millrace topics create");
         }
         return new Partitions(topic, found.size());
     }
