@@ -13,7 +13,8 @@ public record Partitions(String topic, int count) {
     public static Partitions of(Consumer<?, ?> consumer, String topic, Duration timeout) {
         List<?> found = Topic.isValid(topic) ? consumer.partitionsFor(topic, timeout) : List.of();
         if (found.isEmpty()) {
-            throw RequestRefusedException.notFound("topic " + topic + " does not exist: check its name, or run millrace topics create");
+            throw RequestRefusedException.notFound(
+                    "topic " + topic + " does not exist: check its name, or run millrace topics create");
         }
         return new Partitions(topic, found.size());
     }
