@@ -77,7 +77,7 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
     }
 
     /** Leaves out secrets, and references, which stand for the secrets of a stored config. */
-    private static int fingerprint(Map<String, String> config) {
+    static int fingerprint(Map<String, String> config) {
         Map<String, String> deciding = ConnectorDefinition.withPrefix(AbstractJobConnector.SETTINGS_PREFIX, config);
         return List.of(
                         config.getOrDefault(JobConfig.CLASS, ""),

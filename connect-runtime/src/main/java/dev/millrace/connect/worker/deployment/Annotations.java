@@ -18,11 +18,12 @@ import java.util.TreeMap;
  */
 public record Annotations(ConnectWorker worker) {
 
-    /** Replaces a deployment's annotations. Writes nothing if they are the same. */
+    /** Replaces a deployment's annotations. Writes nothing if they are the same, and have the worker's first key. */
     public void put(String deployment, Map<String, String> annotations) {
         try (var store = new InventoryStore(worker, true)) {
             Inventory present = store.inventory();
-            if (annotations.equals(read(present, deployment))) {
+            Map<String, String> before = present.history().annotations(deployment);
+            if (annotations.equals(read(present, deployment)) && before.equals(store.forms().toStore(before))) {
                 return;
             }
             if (present.history().rollouts(deployment).isEmpty()) {

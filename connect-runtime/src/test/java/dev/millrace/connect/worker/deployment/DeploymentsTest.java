@@ -1,7 +1,9 @@
 package dev.millrace.connect.worker.deployment;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.deploy.ApplyReport;
@@ -143,6 +145,19 @@ class DeploymentsTest {
                     .forEach(result -> results.add(result.join()));
         }
         return results;
+    }
+
+    @Test
+    void another_worker_reads_the_annotations_of_a_deployment() {
+        Map<String, String> annotations = Map.of("show.0.query", "SELECT 1");
+        assertThatThrownBy(() -> new Annotations(firstWorker).put("annotated", annotations))
+                .hasMessageStartingWith("no deployment annotated");
+        first.apply(request("annotated", List.of("a")));
+
+        new Annotations(firstWorker).put("annotated", annotations);
+
+        assertThat(new Annotations(secondWorker).deployments())
+                .contains(new Deployment("annotated", false, Map.of("annotated-0", List.of()), annotations));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.millrace.console.api;
 
+import dev.millrace.console.graph.RecordCounts;
+import java.time.Duration;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Deadline;
@@ -32,9 +34,13 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public final class PipelinesResource {
 
+    /** Short, so that the tabs of a slow query leave the console's threads to others. */
+    private static final Duration VIEW_WAIT = Duration.ofMillis(100);
+
     private final ConsoleContext context;
     private final Views views;
     private @Nullable Snapshot<List<LivePipeline>> pipelines;
+    private @Nullable RecordCounts counts;
 
     PipelinesResource(ConsoleContext context) {
         this.context = context;
@@ -60,20 +66,27 @@ public final class PipelinesResource {
                 deadline,
                 all -> PipelineGraph.of(find(all, name), search, page, topics -> context.cluster()
                         .topics()
-                        .rows(topics, deadline)));
+                        .rows(topics, deadline), counts()::of));
     }
 
     /** @param index the view's place under {@code show:}, from 0 */
     @GET
     @Path("view")
     public @Nullable Aged<ViewResult> view(@QueryParam("name") @Nullable String name, @QueryParam("index") int index) {
-        Deadline deadline = SharedCluster.deadline();
+        Deadline deadline = Deadline.after(VIEW_WAIT);
         return Aged.of(
                 snapshot().get(deadline).flatMap(all -> views.result(view(find(all.value(), name), index), deadline)));
     }
 
     private <T> @Nullable Aged<T> answer(Deadline deadline, Function<List<LivePipeline>, T> part) {
         return Aged.of(snapshot().get(deadline).map(all -> new Snapshot.Taken<>(part.apply(all.value()), all.atMs())));
+    }
+
+    private synchronized RecordCounts counts() {
+        if (counts == null) {
+            counts = new RecordCounts(context.cluster(), context.consumerSettings());
+        }
+        return counts;
     }
 
     private synchronized Snapshot<List<LivePipeline>> snapshot() {

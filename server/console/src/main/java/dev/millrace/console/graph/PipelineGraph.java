@@ -1,5 +1,6 @@
 package dev.millrace.console.graph;
 
+import dev.millrace.console.cluster.Sums;
 import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.util.Collection;
@@ -37,14 +38,14 @@ public record PipelineGraph(
      *
      * @param count the number of its topics, also those that are not listed
      * @param topics the listed ones that exist
-     * @param records null while it is unknown for one of them
+     * @param size its records; null while it is unknown for one of them
      */
     public record TopicNode(
             String label,
             String first,
             int count,
             List<TopicSummary> topics,
-            @Nullable Long records,
+            RecordCounts.@Nullable Count size,
             @Nullable Double recordsPerSecond,
             List<String> writers,
             List<String> rejecters,
@@ -54,12 +55,14 @@ public record PipelineGraph(
      * Returns a page, or the last one if there are fewer.
      *
      * @param figures returns those of some topics that exist, by name
+     * @param counts returns the records of a topic that has a node of its own
      */
     public static PipelineGraph of(
             LivePipeline pipeline,
             String search,
             int page,
-            Function<Collection<String>, Map<String, TopicSummary>> figures) {
+            Function<Collection<String>, Map<String, TopicSummary>> figures,
+            Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
         List<List<Part>> pages = Pages.of(pipeline.parts(), search);
         int shown = Math.max(0, Math.min(page, pages.size() - 1));
         List<TopicGroup> groups = TopicGroup.of(pages.get(shown));
@@ -74,12 +77,12 @@ public record PipelineGraph(
                         .toList(),
                 pipeline.views().stream().map(Pipeline.View::title).toList(),
                 pages.get(shown),
-                groups.stream().map(group -> node(group, known)).toList(),
+                groups.stream().map(group -> node(group, known, counts)).toList(),
                 shown,
                 pages.size());
     }
 
-    private static TopicNode node(TopicGroup group, Map<String, TopicSummary> known) {
+    private static TopicNode node(TopicGroup group, Map<String, TopicSummary> known, Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
         List<TopicSummary> topics =
                 group.topics().stream().map(known::get).filter(Objects::nonNull).toList();
         boolean complete = !topics.isEmpty() && group.topics().size() <= LISTED_MAX;
@@ -88,18 +91,21 @@ public record PipelineGraph(
                 group.topics().get(0),
                 group.topics().size(),
                 topics,
-                complete && topics.stream().allMatch(topic -> topic.records() != null)
-                        ? topics.stream()
-                                .mapToLong(topic -> Objects.requireNonNull(topic.records()))
-                                .sum()
-                        : null,
+                complete ? size(group, topics, counts) : null,
                 complete && topics.stream().allMatch(topic -> topic.recordsPerSecond() != null)
-                        ? topics.stream()
-                                .mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond()))
-                                .sum()
+                        ? topics.stream().mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond())).sum()
                         : null,
                 group.ends().writers(),
                 group.ends().rejecters(),
                 group.ends().readers());
+    }
+
+    private static RecordCounts.@Nullable Count size(
+            TopicGroup group, List<TopicSummary> topics, Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
+        if (group.topics().size() == 1) {
+            return counts.apply(topics.get(0));
+        }
+        Long offsets = Sums.of(topics, TopicSummary::records);
+        return offsets == null ? null : new RecordCounts.Count(offsets, offsets == 0);
     }
 }

@@ -22,7 +22,7 @@ import org.eclipse.elk.graph.util.ElkGraphUtil;
 final class LayeredLayout {
 
     private static final double LAYER_GAP = 44;
-    private static final double NODE_GAP = 16;
+    private static final double NODE_GAP = 12;
 
     /** Room for the outline of a focused node. */
     private static final double PADDING = 6;
@@ -56,7 +56,6 @@ final class LayeredLayout {
         ElkNode graph = ElkGraphUtil.createGraph();
         graph.setProperty(LayeredOptions.DIRECTION, Direction.RIGHT);
         graph.setProperty(LayeredOptions.EDGE_ROUTING, EdgeRouting.POLYLINE);
-        graph.setProperty(LayeredOptions.MERGE_EDGES, true);
         graph.setProperty(LayeredOptions.PADDING, new ElkPadding(PADDING));
         graph.setProperty(LayeredOptions.SPACING_NODE_NODE, NODE_GAP);
         graph.setProperty(LayeredOptions.SPACING_NODE_NODE_BETWEEN_LAYERS, LAYER_GAP);

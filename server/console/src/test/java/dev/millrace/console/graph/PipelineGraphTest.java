@@ -35,7 +35,7 @@ class PipelineGraphTest {
     private PipelineGraph graph(String search, int page) {
         return PipelineGraph.of(new LivePipeline("shop", false, parts, List.of()), search, page, names -> names.stream()
                 .collect(Collectors.toMap(
-                        name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))));
+                        name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))), topic -> null);
     }
 
     @Test
@@ -55,7 +55,7 @@ class PipelineGraphTest {
                 .filteredOn(node -> node.count() == 199)
                 .singleElement()
                 .satisfies(group -> {
-                    assertThat(group.records()).isEqualTo(1_990);
+                    assertThat(group.size()).isEqualTo(new RecordCounts.Count(1_990, false));
                     assertThat(group.readers()).containsExactly("copy");
                 });
     }

@@ -21,7 +21,7 @@ import { format, href } from '../../ui/index.js';
  * @property {string} first
  * @property {number} count
  * @property {Topic[]} topics those that exist
- * @property {number | null} records
+ * @property {{records: number, exact: boolean} | null} size
  * @property {number | null} recordsPerSecond
  * @property {string[]} writers
  * @property {string[]} rejecters
@@ -70,6 +70,13 @@ export const pipelineLink = (name, query) => href(name === null ? ['pipelines'] 
  * @param {Summary} summary
  */
 export const partsOf = ({ types }) => ['source', 'job', 'sink'].flatMap(type => types[type] ? [format.count(types[type], type)] : []).join(', ');
+
+/**
+ * Marks an estimate with a tilde.
+ * @param {TopicNode['size']} size
+ * @param {(records: number) => string} digits
+ */
+export const sizeText = (size, digits) => size ? `${size.exact ? '' : '~'}${digits(size.records)}` : format.UNKNOWN;
 
 /** @param {TopicNode} node */
 export const isDeadLetters = node => node.rejecters.length > 0;

@@ -3,7 +3,7 @@ import {
   Badge, Button, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
 import { LiveRecords } from '../records/live-records.js';
-import { isDeadLetters, toneOf } from './model.js';
+import { isDeadLetters, sizeText, toneOf } from './model.js';
 import { partId, topicId } from './pipeline-graph.js';
 
 /** @typedef {import('./model.js').Part} Part */
@@ -96,11 +96,12 @@ function TopicPanel({ node }) {
   const choices = node.topics.map(({ name }) => ({ value: name, label: name }));
   const chosen = useChosenTopic(choices);
   const topic = node.topics.find(({ name }) => name === chosen);
+  const estimate = typeof topic?.records === 'number' ? { records: topic.records, exact: topic.records === 0 } : null;
   const figures = html`
     <${Properties} items=${[
       node.count > 1 && ['Topic', chosen],
       ['Rate', format.rate(topic?.recordsPerSecond)],
-      ['Records', format.number(topic?.records)],
+      ['Records', sizeText(node.count === 1 ? node.size : estimate, format.number)],
       ['Size', format.bytes(topic?.sizeBytes)],
       ['Partitions', topic?.partitions],
     ]} />`;

@@ -1,6 +1,6 @@
 import { Graph } from '../../ui/graph.js';
 import { format, html, setQuery, useQuery } from '../../ui/index.js';
-import { isDeadLetters, toneOf } from './model.js';
+import { isDeadLetters, sizeText, toneOf } from './model.js';
 
 /** @typedef {import('./model.js').Part} Part */
 /** @typedef {import('./model.js').TopicNode} TopicNode */
@@ -44,10 +44,11 @@ function partNode({ name, label, type, plugin, health, throughput }) {
  * @returns {GraphNode}
  */
 function topicNode(node) {
-  const { label, count, records, recordsPerSecond } = node;
+  const { label, count, size, recordsPerSecond } = node;
+  const records = size?.records;
   const letters = isDeadLetters(node);
   const missing = node.topics.length === 0;
-  const amount = `${format.compact(records)} ${letters ? 'dead letter' : 'record'}${records === 1 ? '' : 's'}`;
+  const amount = `${sizeText(size, format.compact)} ${letters ? 'dead letter' : 'record'}${records === 1 ? '' : 's'}`;
   const body = html`
     ${count > 1 && html`<span>${format.count(count, 'topic')}</span>`}
     ${missing ? html`<span>Does not exist yet</span>` : html`
@@ -62,7 +63,8 @@ function topicNode(node) {
 export function PipelineGraph({ pipeline: { parts, topics } }) {
   const query = useQuery();
   const moving = new Set(parts.filter(part => part.throughput.recordsPerSecond > 0).map(part => part.name));
-  const edges = topics.flatMap(node => {
+  const ordered = topics.toSorted((one, other) => Number(isDeadLetters(one)) - Number(isDeadLetters(other)));
+  const edges = ordered.flatMap(node => {
     const id = topicId(node.first);
     const grows = Boolean(node.recordsPerSecond);
     return [
@@ -78,6 +80,6 @@ export function PipelineGraph({ pipeline: { parts, topics } }) {
     setQuery({ part: null, topic: null, records: null, [key]: id === selected ? null : name.join(':') }, { replace: false });
   }
   return html`
-    <${Graph} label="The pipeline's parts and topics" nodes=${[...parts.map(partNode), ...topics.map(topicNode)]} edges=${edges}
+    <${Graph} label="The pipeline's parts and topics" nodes=${[...parts.map(partNode), ...ordered.map(topicNode)]} edges=${edges}
       selected=${selected} onSelect=${select} />`;
 }

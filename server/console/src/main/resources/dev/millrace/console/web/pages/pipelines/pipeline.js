@@ -1,5 +1,5 @@
 import {
-  Button, Empty, format, href, html, loadStyles, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, Tile, Tiles, useApi, useQuery,
+  Button, Empty, format, href, html, loadStyles, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, useApi, useQuery,
 } from '../../ui/index.js';
 import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
@@ -29,13 +29,17 @@ function Troubles({ summary: { troubles, states } }) {
 
 /** @param {{summary: Summary}} props */
 function Figures({ summary }) {
+  const figures = [
+    ['Read', format.rate(summary.readPerSecond)],
+    ['Written', format.rate(summary.writtenPerSecond)],
+    ['Lag', format.compact(summary.lag)],
+    ['Failed records', format.compact(summary.failedRecords)],
+  ];
   return html`
-    <${Tiles}>
-      <${Tile} label="Read by sources" value=${format.rate(summary.readPerSecond)} />
-      <${Tile} label="Written by sinks" value=${format.rate(summary.writtenPerSecond)} />
-      <${Tile} label="Lag" value=${format.compact(summary.lag)} />
-      <${Tile} label="Failed records" value=${format.compact(summary.failedRecords)} tone=${summary.failedRecords > 0 ? 'warn' : undefined} />
-    <//>`;
+    <span class="pipeline-figures">
+      <span>${partsOf(summary)}</span>
+      ${figures.map(([label, value]) => html`<span>${label} <strong>${value}</strong></span>`)}
+    </span>`;
 }
 
 /**
@@ -60,7 +64,6 @@ function Live({ pipeline, search }) {
   const { summary, views } = pipeline;
   return html`
     <${Troubles} summary=${summary} />
-    <${Figures} summary=${summary} />
     ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
     ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
     <${Panel} pipeline=${pipeline} />
@@ -80,7 +83,8 @@ export default function PipelinePage({ name = null, alone }) {
     const { summary, local, members } = pipeline;
     const live = () => html`<${Live} pipeline=${pipeline} search=${q} />`;
     return html`
-      <${PageHeader} title=${titleOf(name)} crumbs=${alone ? [] : [{ label: 'Pipelines', href: href([]) }]} subtitle=${partsOf(summary)}
+      <${PageHeader} title=${titleOf(name)} crumbs=${alone ? [] : [{ label: 'Pipelines', href: href([]) }]}
+          subtitle=${html`<${Figures} summary=${summary} />`}
           status=${html`<${Status} state=${summary.state} tone=${toneOf(summary.state)} />`}>
         ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${() => location.assign(href([]))} />`}
       <//>

@@ -1,0 +1,92 @@
+package dev.millrace.console.graph;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.console.cluster.Deadline;
+import dev.millrace.console.cluster.Snapshot;
+import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.cluster.topics.TopicSummary;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the committed records of small topics, in the background. Offsets include the markers of transactions, so one dead
+ * letter would appear as two. Any thread.
+ */
+public final class RecordCounts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RecordCounts.class);
+    private static final long OFFSETS_MAX = 10_000;
+    private static final long BYTES_MAX = 4 << 20;
+    private static final int TOPICS_MAX = 1_000;
+
+    /** @param exact false for an estimate from the offsets */
+    public record Count(long records, boolean exact) {}
+
+    private record Counted(long offsets, long records) {}
+
+    private final Map<String, Object> settings;
+    private final Map<String, Counted> counted = new ConcurrentHashMap<>();
+
+    /** The offsets of the topics that are to be counted. */
+    private final Map<String, Long> wanted = new ConcurrentHashMap<>();
+
+    private final Snapshot<Boolean> counting;
+
+    public RecordCounts(SharedCluster cluster, Map<String, Object> consumerSettings) {
+        settings = new HashMap<>(consumerSettings);
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        counting = cluster.snapshot(this::countWanted);
+    }
+
+    /** Returns at once; null while the topic's offsets are unknown. A topic is counted when it has stopped growing. */
+    public @Nullable Count of(TopicSummary topic) {
+        Long offsets = topic.records();
+        if (offsets == null) {
+            return null;
+        }
+        Counted last = counted.get(topic.name());
+        if (offsets == 0 || (last != null && last.offsets() == offsets)) {
+            return new Count(offsets == 0 ? 0 : requireNonNull(last).records(), true);
+        }
+        if (offsets <= OFFSETS_MAX
+                && Objects.requireNonNullElse(topic.sizeBytes(), Long.MAX_VALUE) <= BYTES_MAX
+                && Objects.equals(topic.recordsPerSecond(), 0.0)) {
+            wanted.put(topic.name(), offsets);
+            counting.get(Deadline.after(Duration.ZERO));
+        }
+        boolean grown = last != null && last.offsets() < offsets;
+        return new Count(grown ? requireNonNull(last).records() + offsets - last.offsets() : offsets, false);
+    }
+
+    private boolean countWanted() {
+        if (counted.size() > TOPICS_MAX) {
+            counted.clear();
+        }
+        try (Consumer<byte[], byte[]> reader = RecordClients.reader(settings)) {
+            for (String topic : List.copyOf(wanted.keySet())) {
+                long offsets = requireNonNull(wanted.remove(topic));
+                var records = new AtomicLong();
+                TopicScan.read(reader, TopicScan.partitions(reader, topic), record -> records.incrementAndGet() <= offsets);
+                counted.put(topic, new Counted(offsets, records.get()));
+            }
+            return true;
+        } catch (KafkaException e) {
+            LOG.debug("Topics keep their estimates: error={}", e.toString());
+            return false;
+        }
+    }
+}
