@@ -14,7 +14,9 @@ class OutlineTest {
             Map.of("job.class", "Sales", "job.code", "abc", "job.settings.api.token", "s3cret");
 
     private final Outline outline = new Outline(
-            Map.of("shop-sales", new Outline.Job(Outline.fingerprint(JOB), List.of("orders"), List.of("eu\\..*"), List.of("sales"))),
+            Map.of(
+                    "shop-sales",
+                    new Outline.Job(Outline.fingerprint(JOB), List.of("orders"), List.of("eu\\..*"), List.of("sales"))),
             List.of(
                     new Pipeline.View("One", "jdbc:h2:a;PASSWORD=s3cret", null, null, "SELECT 1", null),
                     new Pipeline.View("Two", "jdbc:h2:b", "sa", "s3cret", "SELECT 2", null)));
@@ -26,7 +28,8 @@ class OutlineTest {
 
     @Test
     void workers_recognize_the_secrets_of_its_stored_form() {
-        assertThat(LiteralSecrets.BY_NAME.mask(outline.toAnnotations()).toString()).doesNotContain("s3cret");
+        assertThat(LiteralSecrets.BY_NAME.mask(outline.toAnnotations()).toString())
+                .doesNotContain("s3cret");
     }
 
     @Test

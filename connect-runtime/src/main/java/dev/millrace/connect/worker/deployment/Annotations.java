@@ -23,7 +23,8 @@ public record Annotations(ConnectWorker worker) {
         try (var store = new InventoryStore(worker, true)) {
             Inventory present = store.inventory();
             Map<String, String> before = present.history().annotations(deployment);
-            if (annotations.equals(read(present, deployment)) && before.equals(store.forms().toStore(before))) {
+            if (annotations.equals(read(present, deployment))
+                    && before.equals(store.forms().toStore(before))) {
                 return;
             }
             if (present.history().rollouts(deployment).isEmpty()) {

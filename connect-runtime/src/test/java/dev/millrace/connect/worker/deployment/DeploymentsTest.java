@@ -1,9 +1,8 @@
 package dev.millrace.connect.worker.deployment;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.deploy.ApplyReport;
@@ -11,6 +10,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
 import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
 import dev.millrace.connect.deploy.history.Rollback;

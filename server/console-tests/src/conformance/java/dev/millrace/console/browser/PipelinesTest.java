@@ -159,7 +159,8 @@ class PipelinesTest extends BrowserCase {
             browser.click(name);
             browser.awaitTextIn(".node-panel", name, "Failed", "no JSON");
             browser.awaitTextIn(".trouble", name + " has failed");
-            browser.until(() -> assertThat(browser.text(node("topic:graph-garbage"))).endsWith("\n1 record"));
+            browser.until(
+                    () -> assertThat(browser.text(node("topic:graph-garbage"))).endsWith("\n1 record"));
         } finally {
             server.millrace("delete", name, "--url", server.url());
         }

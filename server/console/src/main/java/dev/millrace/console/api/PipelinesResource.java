@@ -1,7 +1,5 @@
 package dev.millrace.console.api;
 
-import dev.millrace.console.graph.RecordCounts;
-import java.time.Duration;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Deadline;
@@ -11,6 +9,7 @@ import dev.millrace.console.graph.LivePipeline;
 import dev.millrace.console.graph.PipelineGraph;
 import dev.millrace.console.graph.PipelineSummary;
 import dev.millrace.console.graph.Pipelines;
+import dev.millrace.console.graph.RecordCounts;
 import dev.millrace.console.views.ViewResult;
 import dev.millrace.console.views.Views;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -20,6 +19,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -64,9 +64,12 @@ public final class PipelinesResource {
         Deadline deadline = SharedCluster.deadline();
         return answer(
                 deadline,
-                all -> PipelineGraph.of(find(all, name), search, page, topics -> context.cluster()
-                        .topics()
-                        .rows(topics, deadline), counts()::of));
+                all -> PipelineGraph.of(
+                        find(all, name),
+                        search,
+                        page,
+                        topics -> context.cluster().topics().rows(topics, deadline),
+                        counts()::of));
     }
 
     /** @param index the view's place under {@code show:}, from 0 */

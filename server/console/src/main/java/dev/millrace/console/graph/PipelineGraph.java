@@ -82,7 +82,10 @@ public record PipelineGraph(
                 pages.size());
     }
 
-    private static TopicNode node(TopicGroup group, Map<String, TopicSummary> known, Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
+    private static TopicNode node(
+            TopicGroup group,
+            Map<String, TopicSummary> known,
+            Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
         List<TopicSummary> topics =
                 group.topics().stream().map(known::get).filter(Objects::nonNull).toList();
         boolean complete = !topics.isEmpty() && group.topics().size() <= LISTED_MAX;
@@ -93,7 +96,9 @@ public record PipelineGraph(
                 topics,
                 complete ? size(group, topics, counts) : null,
                 complete && topics.stream().allMatch(topic -> topic.recordsPerSecond() != null)
-                        ? topics.stream().mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond())).sum()
+                        ? topics.stream()
+                                .mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond()))
+                                .sum()
                         : null,
                 group.ends().writers(),
                 group.ends().rejecters(),

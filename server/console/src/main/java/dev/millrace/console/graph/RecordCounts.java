@@ -80,7 +80,8 @@ public final class RecordCounts {
             for (String topic : List.copyOf(wanted.keySet())) {
                 long offsets = requireNonNull(wanted.remove(topic));
                 var records = new AtomicLong();
-                TopicScan.read(reader, TopicScan.partitions(reader, topic), record -> records.incrementAndGet() <= offsets);
+                TopicScan.read(
+                        reader, TopicScan.partitions(reader, topic), record -> records.incrementAndGet() <= offsets);
                 counted.put(topic, new Counted(offsets, records.get()));
             }
             return true;

@@ -33,9 +33,14 @@ class PipelineGraphTest {
     }
 
     private PipelineGraph graph(String search, int page) {
-        return PipelineGraph.of(new LivePipeline("shop", false, parts, List.of()), search, page, names -> names.stream()
-                .collect(Collectors.toMap(
-                        name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))), topic -> null);
+        return PipelineGraph.of(
+                new LivePipeline("shop", false, parts, List.of()),
+                search,
+                page,
+                names -> names.stream()
+                        .collect(Collectors.toMap(
+                                name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))),
+                topic -> null);
     }
 
     @Test

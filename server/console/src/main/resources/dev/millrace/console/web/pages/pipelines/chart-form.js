@@ -22,6 +22,12 @@ const FIGURES_MAX = 6;
 export const timeOf = text => Date.parse(String(text).replace(/^[\d-]{10}$/, '$& 00:00').replace(' ', 'T').replace(/(:\d\d(\.\d+)?[+-]\d\d)$/, '$1:00'));
 
 /**
+ * Separates the thousands of a number's text, and keeps all its digits.
+ * @param {string | null} text
+ */
+export const grouped = text => text?.replace(/^-?\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
+
+/**
  * Chooses the chart that shows each row once, if there is one.
  * @param {Rows} rows
  * @returns {ChartForm | null}

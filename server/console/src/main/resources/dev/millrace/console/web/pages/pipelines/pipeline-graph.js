@@ -63,13 +63,15 @@ function topicNode(node) {
 export function PipelineGraph({ pipeline: { parts, topics } }) {
   const query = useQuery();
   const moving = new Set(parts.filter(part => part.throughput.recordsPerSecond > 0).map(part => part.name));
+  // A part without a growing input is working off its lag.
+  const fed = new Set(topics.filter(node => node.recordsPerSecond).flatMap(node => node.readers));
   const ordered = topics.toSorted((one, other) => Number(isDeadLetters(one)) - Number(isDeadLetters(other)));
   const edges = ordered.flatMap(node => {
     const id = topicId(node.first);
     const grows = Boolean(node.recordsPerSecond);
     return [
       ...node.writers.map(name => ({ from: partId(name), to: id, active: grows && moving.has(name) })),
-      ...node.readers.map(name => ({ from: id, to: partId(name), active: moving.has(name) })),
+      ...node.readers.map(name => ({ from: id, to: partId(name), active: moving.has(name) && (grows || !fed.has(name)) })),
       ...node.rejecters.map(name => ({ from: partId(name), to: id, dashed: true })),
     ];
   });

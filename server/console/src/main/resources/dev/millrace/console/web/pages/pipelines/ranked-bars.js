@@ -1,5 +1,5 @@
 import { Badge, Button, html, useEffect, useRef, useState } from '../../ui/index.js';
-import { timeOf } from './chart-form.js';
+import { grouped, timeOf } from './chart-form.js';
 
 /** @typedef {{label: string, text: string}} Bar text is the value with all its digits */
 /** @typedef {(string | null)[]} Row */
@@ -15,10 +15,19 @@ const LIVE_MS = 15_000;
 const REPLAYED_MIN = 5;
 
 /**
- * Returns a color that a label keeps while it moves.
- * @param {string} label
+ * Returns the number of each label's color. A label keeps its color while it is drawn, and a new one gets the least used.
+ * @param {string[]} labels
  */
-const colorOf = label => `var(--series-${[...label].reduce((hash, each) => (hash * 31 + Number(each.codePointAt(0))) % 9973, 0) % COLORS + 1})`;
+function useColors(labels) {
+  const known = useRef(/** @type {Map<string, number>} */ (new Map()));
+  const colors = new Map([...known.current].filter(([label]) => labels.includes(label)));
+  for (const label of labels.filter(each => !colors.has(each))) {
+    const uses = Array.from({ length: COLORS }, (_, i) => [...colors.values()].filter(color => color === i + 1).length);
+    colors.set(label, uses.indexOf(Math.min(...uses)) + 1);
+  }
+  known.current = colors;
+  return colors;
+}
 
 /**
  * The largest values, as bars that glide to their places.
@@ -32,6 +41,7 @@ function Bars({ bars, places }) {
   const key = JSON.stringify(ranked);
   if (shown.current.key !== key) shown.current = { key, now: ranked, before: shown.current.now };
   const gone = shown.current.before.filter(bar => !ranked.some(({ label }) => label === bar.label));
+  const colors = useColors([...ranked, ...gone].map(bar => bar.label));
   // Moving an element in the document would end its transition, so their order is that of the labels.
   const drawn = [...ranked, ...gone].map((bar, i) => ({ ...bar, place: i < ranked.length ? i : -1 }))
     .sort((one, other) => one.label < other.label ? -1 : 1);
@@ -39,9 +49,9 @@ function Bars({ bars, places }) {
     <div class="bars" style=${{ '--places': places }} role="img" aria-label=${ranked.map(bar => `${bar.label}: ${bar.text}`).join(', ')}>
       ${drawn.map(({ label, text, place }) => html`
         <div key=${label} class="bar ${place < 0 ? 'gone' : ''}"
-            style=${{ '--place': place < 0 ? places : place, '--share': Math.min(1, Number(text) / max), '--color': colorOf(label) }}>
+            style=${{ '--place': place < 0 ? places : place, '--share': Math.min(1, Number(text) / max), '--color': `var(--series-${colors.get(label)})` }}>
           <span class="truncate" title=${label}>${label}</span>
-          <span class="bar-track"><span class="bar-fill" /><span class="bar-value">${text}</span></span>
+          <span class="bar-track"><span class="bar-fill" /><span class="bar-value">${grouped(text)}</span></span>
         </div>`)}
     </div>`;
 }

@@ -1,7 +1,7 @@
 import {
   Empty, format, html, Notice, Section, Segmented, setQuery, Table, Tile, Tiles, TimeChart, useApi, useQuery,
 } from '../../ui/index.js';
-import { chartFormOf, timeOf } from './chart-form.js';
+import { chartFormOf, grouped, timeOf } from './chart-form.js';
 import { Current } from './current.js';
 import { RankedBars } from './ranked-bars.js';
 
@@ -23,7 +23,7 @@ function RowTable({ title, rows }) {
 /** @param {{title: string, rows: Rows, form: ChartForm, measure: number}} props */
 function Chart({ title, rows: { columns, values }, form, measure }) {
   if (form.kind === 'bars') return html`<${RankedBars} values=${values} form=${form} measure=${measure} />`;
-  if (form.kind === 'figures') return html`<${Tiles}>${columns.map(({ name }, i) => html`<${Tile} label=${name} value=${values[0][i]} />`)}<//>`;
+  if (form.kind === 'figures') return html`<${Tiles}>${columns.map(({ name }, i) => html`<${Tile} label=${name} value=${grouped(values[0][i])} />`)}<//>`;
   const ascending = values.toSorted((one, other) => timeOf(one[form.time]) - timeOf(other[form.time]));
   const line = { label: columns[measure].name, values: ascending.map(row => row[measure] === null ? null : Number(row[measure])) };
   return html`<${TimeChart} key=${line.label} label=${title} timesMs=${ascending.map(row => timeOf(row[form.time]))} series=${[line]} height=${220} />`;
