@@ -59,6 +59,12 @@ const TONES = { FAILED: 'bad', STALLED: 'warn', RESTARTING: 'warn', UNASSIGNED: 
 /** @param {string} state */
 export const toneOf = state => TONES[state] ?? 'info';
 
+/**
+ * Returns a pipeline's state, which is that of its worst part. It is paused or stopped only when no part runs.
+ * @param {Summary} summary
+ */
+export const stateOf = ({ state, states }) => states.RUNNING && toneOf(state) === 'neutral' ? `PARTLY_${state}` : state;
+
 /** @param {string | null} [name] */
 export const titleOf = name => name ?? 'Connectors without a pipeline';
 

@@ -1,6 +1,6 @@
 import { Command, command, Empty, format, html, LocalTable, PageHeader, Status, useApi } from '../../ui/index.js';
 import { Current } from './current.js';
-import { partsOf, pipelineLink, titleOf, toneOf } from './model.js';
+import { partsOf, pipelineLink, stateOf, titleOf, toneOf } from './model.js';
 import PipelinePage from './pipeline.js';
 
 /** @typedef {import('./model.js').Summary} Summary */
@@ -8,7 +8,7 @@ import PipelinePage from './pipeline.js';
 /** @type {import('../../ui/table.js').Column<Summary>[]} */
 const COLUMNS = [
   { key: 'name', label: 'Pipeline', render: row => html`<a href=${pipelineLink(row.name)}>${titleOf(row.name)}</a>` },
-  { key: 'state', label: 'State', render: row => html`<${Status} state=${row.state} tone=${toneOf(row.state)} />` },
+  { key: 'state', label: 'State', render: row => html`<${Status} state=${stateOf(row)} tone=${toneOf(row.state)} />` },
   { key: 'types', label: 'Parts', secondary: true, class: 'muted', render: partsOf },
   { key: 'readPerSecond', label: 'Read', numeric: true, secondary: true, render: row => format.rate(row.readPerSecond) },
   { key: 'writtenPerSecond', label: 'Written', numeric: true, secondary: true, render: row => format.rate(row.writtenPerSecond) },

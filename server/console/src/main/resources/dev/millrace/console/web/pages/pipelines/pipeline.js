@@ -4,7 +4,7 @@ import {
 import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
 import { Current } from './current.js';
-import { partsOf, titleOf, toneOf } from './model.js';
+import { partsOf, stateOf, titleOf, toneOf } from './model.js';
 import { Panel } from './panel.js';
 import { PipelineGraph } from './pipeline-graph.js';
 import { View } from './view.js';
@@ -85,7 +85,7 @@ export default function PipelinePage({ name = null, alone }) {
     return html`
       <${PageHeader} title=${titleOf(name)} crumbs=${alone ? [] : [{ label: 'Pipelines', href: href([]) }]}
           subtitle=${html`<${Figures} summary=${summary} />`}
-          status=${html`<${Status} state=${summary.state} tone=${toneOf(summary.state)} />`}>
+          status=${html`<${Status} state=${stateOf(summary)} tone=${toneOf(summary.state)} />`}>
         ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${() => location.assign(href([]))} />`}
       <//>
       ${name === null || local ? live() : html`
