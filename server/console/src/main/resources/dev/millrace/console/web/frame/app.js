@@ -2,7 +2,6 @@ import { loadAbout } from '../lib/about.js';
 import { usePoll } from '../lib/poll.js';
 import { html, useLayoutEffect, useRef } from '../lib/preact.js';
 import { useLocation } from '../lib/router.js';
-import { Loaded } from '../ui/states.js';
 import { Toasts } from '../ui/toast.js';
 import { Navigation } from './navigation.js';
 import { Outlet } from './outlet.js';
@@ -27,9 +26,7 @@ export function App() {
     <button type="button" class="button skip" onClick=${() => main.current?.focus()}>Skip to the page</button>
     <${Navigation} segments=${segments} />
     <main ref=${main} class="stack" tabindex="-1">
-      <${Loaded} poll=${{ ...node, error: node.data ? undefined : node.error }}>
-        ${() => html`<${Outlet} key=${page} segments=${segments} />`}
-      <//>
+      <${Outlet} key=${page} segments=${segments} node=${node} />
     </main>
     <${Toasts} />`;
 }

@@ -5,6 +5,8 @@ import { SECTIONS } from '../routes.js';
 
 /** @typedef {{label: string, kind: string, icon: import('../ui/icon.js').IconName, link: string}} Destination */
 
+/** For each list. */
+const ASKED_MAX = 20;
 const FOUND_MAX = 5;
 
 /**
@@ -30,8 +32,17 @@ const LISTS = [
     named(subject, 'Schema', 'schema')) },
 ];
 
-/** @type {(search: string) => (destination: Destination) => boolean} */
-export const contains = search => ({ label }) => label.toLowerCase().includes(search.toLowerCase());
+/**
+ * Returns the destinations whose names contain a text: first those that equal it, then those that begin with it.
+ * @param {Destination[]} destinations
+ * @param {string} search
+ */
+export function ranked(destinations, search) {
+  const text = search.toLowerCase();
+  /** @param {Destination} destination */
+  const rank = ({ label }) => Number(label.toLowerCase() === text) + Number(label.toLowerCase().startsWith(text));
+  return destinations.filter(({ label }) => label.toLowerCase().includes(text)).sort((a, b) => rank(b) - rank(a));
+}
 
 /** @type {Destination[]} */
 export const PAGES = SECTIONS.map(({ path, label, icon }) => ({ label, kind: 'Page', icon, link: `#/${path}` }));
@@ -44,8 +55,8 @@ export const PAGES = SECTIONS.map(({ path, label, icon }) => ({ label, kind: 'Pa
 export async function findNames(search, signal) {
   const lists = LISTS.filter(({ needs }) => search && (!needs || about[needs]));
   const answers = await Promise.allSettled(lists.map(async ({ route, found }) => {
-    const answer = await api.get(route, { query: { q: search, limit: FOUND_MAX }, signal });
-    return answer ? found(answer).filter(contains(search)).slice(0, FOUND_MAX) : [];
+    const answer = await api.get(route, { query: { q: search, limit: ASKED_MAX }, signal });
+    return answer ? ranked(found(answer), search).slice(0, FOUND_MAX) : [];
   }));
   return {
     names: answers.flatMap(each => each.status === 'fulfilled' ? each.value : []),

@@ -4,7 +4,7 @@ import { navigate } from '../lib/router.js';
 import { Dialog } from '../ui/dialog.js';
 import { Icon } from '../ui/icon.js';
 import { Notice } from '../ui/states.js';
-import { contains, findNames, PAGES } from './destinations.js';
+import { findNames, PAGES, ranked } from './destinations.js';
 
 /** @typedef {import('./destinations.js').Destination} Destination */
 
@@ -16,8 +16,7 @@ function JumpDialog({ onClose }) {
   const [chosen, setChosen] = useState('');
   const search = typed.trim();
   const poll = usePoll(signal => findNames(search, signal), [search], { keep: true });
-  const found = [...PAGES, ...poll.data?.names ?? []].filter(contains(search))
-    .sort((a, b) => Number(b.label === search) - Number(a.label === search));
+  const found = ranked([...PAGES, ...poll.data?.names ?? []], search);
   const current = Math.max(0, found.findIndex(each => each.link === chosen));
 
   useLayoutEffect(() => {
@@ -40,7 +39,7 @@ function JumpDialog({ onClose }) {
   }
 
   return html`
-    <${Dialog} title="Go to" onClose=${onClose}>
+    <${Dialog} title="Go to" transient onClose=${onClose}>
       <input class="input" role="combobox" aria-label="Name" aria-expanded="true" aria-controls="jump" aria-activedescendant="jump-${current}"
         placeholder="A page, pipeline, connector, job, topic, group or schema" autocomplete="off" spellcheck=${false} value=${typed}
         onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => setTyped(event.currentTarget.value)} onKeyDown=${onKeyDown} />

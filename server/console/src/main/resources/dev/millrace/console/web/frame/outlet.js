@@ -1,8 +1,7 @@
-import { about } from '../lib/about.js';
 import { html, useEffect, useErrorBoundary, useState } from '../lib/preact.js';
 import { match } from '../lib/router.js';
 import { ROUTES } from '../routes.js';
-import { Empty, Failure, Loading } from '../ui/states.js';
+import { Empty, Failure, Loaded, Loading } from '../ui/states.js';
 
 const MISSING = {
   worker: html`
@@ -16,8 +15,10 @@ const MISSING = {
     <//>`,
 };
 
-/** @param {{route: import('../routes.js').Route, names: object | null}} props */
-function Page({ route, names }) {
+/** @typedef {import('../lib/poll.js').Poll<typeof import('../lib/about.js').about>} NodePoll */
+
+/** @param {{route: import('../routes.js').Route, names: object | null, node: NodePoll}} props */
+function Page({ route, names, node }) {
   const [{ module, error }, setLoaded] = useState(/** @type {{module?: {default: unknown}, error?: unknown}} */ ({}));
   const [crash] = useErrorBoundary(reportError);
   useEffect(() => {
@@ -26,6 +27,8 @@ function Page({ route, names }) {
       setLoaded({ error: failure });
     });
   }, [route]);
+  if (!node.data) return html`<${Loaded} poll=${node} />`;
+  if (route.needs && !node.data[route.needs]) return MISSING[route.needs];
   // A browser remembers a failed import until the next load.
   if (error || crash) return html`<${Failure} error=${error ?? crash} retry=${() => location.reload()} />`;
   return module ? html`<${module.default} ...${names} />` : html`<${Loading} />`;
@@ -33,11 +36,10 @@ function Page({ route, names }) {
 
 /**
  * Loads and draws the page of an address.
- * @param {{segments: string[]}} props
+ * @param {{segments: string[], node: NodePoll}} props
  */
-export function Outlet({ segments }) {
+export function Outlet({ segments, node }) {
   const route = ROUTES.find(each => match(each.path, segments));
   if (!route) return html`<${Empty} icon="search" title="There is no such page">Check the address, or choose a page in the navigation.<//>`;
-  if (route.needs && !about[route.needs]) return MISSING[route.needs];
-  return html`<${Page} route=${route} names=${match(route.path, segments)} />`;
+  return html`<${Page} route=${route} names=${match(route.path, segments)} node=${node} />`;
 }

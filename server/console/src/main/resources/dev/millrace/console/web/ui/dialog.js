@@ -11,9 +11,10 @@ import { toast } from './toast.js';
 
 /**
  * A modal box, open while it is drawn. Escape closes it, and the focus returns to its origin.
- * @param {{title: string, size?: 'wide' | 'side', onClose: () => void, children?: Children}} props side is a panel at the right edge
+ * @param {{title: string, size?: 'wide' | 'side', transient?: boolean, onClose: () => void, children?: Children}} props side
+ *     is a panel at the right edge; a transient dialog also closes at a click beside it
  */
-export function Dialog({ title, size, onClose, children }) {
+export function Dialog({ title, size, transient = size === 'side', onClose, children }) {
   const box = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const id = useId();
   useLayoutEffect(() => {
@@ -22,8 +23,10 @@ export function Dialog({ title, size, onClose, children }) {
     /** @type {HTMLElement | null | undefined} */ (dialog?.querySelector('.input, [data-focus]'))?.focus();
     return () => dialog?.close();
   }, []);
+  // The event also follows the removal, when the page may show another dialog already.
+  const onClosed = () => box.current?.isConnected && onClose();
   return html`
-    <dialog ref=${box} class="dialog ${size ?? ''}" aria-labelledby=${id} onClose=${onClose}>
+    <dialog ref=${box} class="dialog ${size ?? ''}" aria-labelledby=${id} closedby=${transient ? 'any' : undefined} onClose=${onClosed}>
       <header><h2 id=${id}>${title}</h2><${Button} kind="quiet" icon="close" label="Close" onClick=${onClose} /></header>
       <div class="dialog-body stack">${children}</div>
     </dialog>`;
@@ -54,6 +57,7 @@ export function ActionDialog({ title, confirm, command, run, done, danger, typeT
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
+    event.stopPropagation(); // The dialog may be drawn within another form.
     if (blocked) return;
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
     setState({ running: true, error: '' });

@@ -55,7 +55,7 @@ function clickable(activate) {
   return {
     tabIndex: 0,
     onClick: (/** @type {MouseEvent} */ event) => {
-      if (!(/** @type {Element} */ (event.target).closest('a, button, input, select'))) activate();
+      if (!(/** @type {Element} */ (event.target).closest('a, button, input, select, dialog'))) activate();
     },
     onKeyDown: (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== 'Enter' || event.target !== event.currentTarget) return;
