@@ -7,6 +7,7 @@ import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.console.offsets.OffsetAccess;
+import dev.millrace.console.offsets.OffsetChange;
 import dev.millrace.console.offsets.OffsetEntry;
 import dev.millrace.console.offsets.OffsetTarget;
 import dev.millrace.console.offsets.Positions;
@@ -39,6 +40,11 @@ public final class OffsetClient implements OffsetAccess {
                 .path("type")
                 .asText()
                 .equals("sink");
+    }
+
+    /** Returns a change through this client. In a command's class, this call would load {@link OffsetAccess} at every start. */
+    public OffsetChange change() {
+        return new OffsetChange(name, this);
     }
 
     @Override

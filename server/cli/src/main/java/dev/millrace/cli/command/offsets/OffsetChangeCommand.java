@@ -64,7 +64,7 @@ abstract class OffsetChangeCommand extends RestCommand {
         }
         var offsets = new OffsetClient(WaitOptions.watch(invocation, client), name);
         OffsetTarget target = findTarget.apply(offsets);
-        var change = new OffsetChange(name, offsets);
+        OffsetChange change = offsets.change();
         boolean dryRun = invocation.has("dry-run");
         OffsetChange.Report report = dryRun ? change.plan(target) : change.run(target);
         List<String> lines = new ArrayList<>(OffsetText.of(report.moves()));
