@@ -80,7 +80,7 @@ public final class TailCommand implements Command {
                 .number("last", 0)
                 .orElse(limit.map(count -> follows ? Math.min(count, LAST) : count)
                         .orElse(LAST));
-        Start start = start(invocation);
+        Start start = StartOptions.of(invocation);
         var access = new TopicAccess(invocation);
         try (var codecs = new Codecs(access.registrySettings())) {
             RecordDecoder decoder = codecs.decoder(access.keyFormat(), access.valueFormat());
@@ -103,24 +103,5 @@ public final class TailCommand implements Command {
                 return 0;
             });
         }
-    }
-
-    private static Start start(Invocation invocation) throws UsageException {
-        Optional<String> offset = invocation.value("from-offset");
-        if (offset.isPresent()) {
-            if (!offset.get().matches("\\d{1,18}")) {
-                throw new UsageException("--from-offset " + offset.get() + ": expected a whole number from 0");
-            }
-            return new Start.AtOffset(Long.parseLong(offset.get()));
-        }
-        Optional<String> time = invocation.value("from-time");
-        if (time.isPresent()) {
-            try {
-                return Start.AtTime.parse(time.get(), Instant.now(), ZoneId.systemDefault());
-            } catch (RequestRefusedException e) {
-                throw new UsageException("--from-time " + e.getMessage());
-            }
-        }
-        return invocation.has("from-beginning") ? new Start.AtOffset(0) : new Start.Newest();
     }
 }

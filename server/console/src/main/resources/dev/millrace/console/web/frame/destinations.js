@@ -19,13 +19,15 @@ const named = (label, kind, icon) => ({ label, kind, icon, link: href([`${kind.t
 
 /**
  * The lists that have a page for each name. A list that is still being read answers null.
- * @type {{route: string, needs?: 'worker' | 'registry', found: (answer: any) => Destination[]}[]}
+ * @type {{route: string, type?: string, needs?: 'worker' | 'registry', found: (answer: any) => Destination[]}[]}
  */
 const LISTS = [
   { route: 'pipelines', needs: 'worker', found: ({ value }) => value.flatMap((/** @type {{name: string | null}} */ { name }) =>
     name ? [named(name, 'Pipeline', 'pipeline')] : []) },
-  { route: 'connectors', needs: 'worker', found: ({ items }) => items.map((/** @type {{name: string, type: string}} */ { name, type }) =>
-    type === 'job' ? named(name, 'Job', 'job') : named(name, 'Connector', 'connector')) },
+  { route: 'connectors', needs: 'worker', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) =>
+    named(name, 'Connector', 'connector')) },
+  { route: 'connectors', type: 'job', needs: 'worker', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) =>
+    named(name, 'Job', 'job')) },
   { route: 'topics', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) => named(name, 'Topic', 'topic')) },
   { route: 'groups', found: ({ items }) => items.map((/** @type {{name: string}} */ { name }) => named(name, 'Group', 'group')) },
   { route: 'schemas', needs: 'registry', found: ({ items }) => items.map((/** @type {{subject: string}} */ { subject }) =>
@@ -54,8 +56,8 @@ export const PAGES = SECTIONS.map(({ path, label, icon }) => ({ label, kind: 'Pa
  */
 export async function findNames(search, signal) {
   const lists = LISTS.filter(({ needs }) => search && (!needs || about[needs]));
-  const answers = await Promise.allSettled(lists.map(async ({ route, found }) => {
-    const answer = await api.get(route, { query: { q: search, limit: ASKED_MAX }, signal });
+  const answers = await Promise.allSettled(lists.map(async ({ route, type, found }) => {
+    const answer = await api.get(route, { query: { type, q: search, limit: ASKED_MAX }, signal });
     return answer ? ranked(found(answer), search).slice(0, FOUND_MAX) : [];
   }));
   return {
