@@ -2,15 +2,11 @@ package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
-import dev.millrace.cli.command.UsageException;
-import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.format.Codecs;
 import dev.millrace.console.records.format.RecordDecoder;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.console.records.read.Scan;
 import dev.millrace.console.records.read.Start;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.commons.cli.Option;
