@@ -41,7 +41,7 @@ sealed interface Candidates {
             if (name.contains("|")) {
                 all.add(new Words(List.of(name.split("\\|", -1))));
             } else if (!name.isEmpty()) {
-                all.add(name.equals("NAME") ? subjectOf(command) : named(name));
+                all.add(ofArgument(command.name().split(" ", 2)[0], name));
             }
         }
         if (!command.arguments().matches(".*\\.\\.\\.]?")) {
@@ -50,8 +50,14 @@ sealed interface Candidates {
         return all;
     }
 
-    private static Candidates subjectOf(Command command) {
-        String word = command.name().split(" ", 2)[0];
+    /** Some names of arguments have their meaning from the command's first word. */
+    private static Candidates ofArgument(String word, String name) {
+        if (word.equals("copy")) {
+            return Plain.FILE;
+        }
+        if (!name.equals("NAME")) {
+            return named(name);
+        }
         return switch (word) {
             case "topics", "groups" -> new Names(word);
             case "offsets" -> new Names("connectors");
@@ -61,7 +67,7 @@ sealed interface Candidates {
 
     private static Candidates named(String name) {
         return switch (name) {
-            case "FILE", "PATH", "PIPELINE", "FROM", "TO" -> Plain.FILE;
+            case "FILE", "PATH", "PIPELINE" -> Plain.FILE;
             case "FOLDER" -> Plain.FOLDER;
             case "TOPIC" -> new Names("topics");
             case "GROUP" -> new Names("groups");

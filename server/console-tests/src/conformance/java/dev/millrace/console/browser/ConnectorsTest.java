@@ -153,22 +153,26 @@ class ConnectorsTest extends BrowserCase {
     }
 
     @Test
-    void edits_the_offsets_of_a_running_source_and_resumes_it() throws Exception {
+    void previews_a_running_source_and_edits_its_offsets() throws Exception {
         create(
                 "offsets-source",
                 "RUNNING",
                 Map.of(
                         "connector.class", "dev.millrace.connector.datagen.DatagenSourceConnector",
                         "kafka.topic", "connectors-generated",
-                        "description", "{count: 3, fields: {id: {sequence: {}}}}"));
+                        "description", "{count: 5, fields: {id: {sequence: {}}}}"));
         browser.open(link("offsets-source", ""));
-        browser.awaitTextIn(".tiles", "Records\n3");
+        browser.awaitTextIn(".tiles", "Records\n5");
+        browser.open(link("offsets-source", "?tab=settings&edit=1"));
+        browser.click("Preview records");
+        browser.click("Start the source");
+        browser.awaitTextIn(".stages", "poll", "{\"id\":1}");
+        browser.click("Close");
         browser.click("Offsets");
 
         browser.click("Edit offsets");
-        browser.expectStatus(400);
-        browser.fill(
-                "Offsets",
+        browser.expectStatus(400); // A dry run may see half of the text.
+        browser.fill("Offsets",
                 "{\"offsets\": [{\"partition\": {\"shard\": \"0\"}, \"offset\": {\"next\": 9007199254740993}}]}");
         confirm("Change", "{\"next\":9007199254740993}", "is running", "--file offsets.json");
 

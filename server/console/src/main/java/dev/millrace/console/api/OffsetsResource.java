@@ -7,6 +7,9 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.cluster.Snapshot;
+import dev.millrace.console.cluster.Snapshots;
+import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.offsets.OffsetChange;
 import dev.millrace.console.offsets.OffsetDocument;
 import dev.millrace.console.offsets.OffsetEntry;
@@ -72,17 +75,26 @@ public final class OffsetsResource {
     public record Move(String partition, String from, String to, String effect) {}
 
     private final ConsoleContext context;
+    private final Snapshots<Listing> listings;
 
     /** A second change would take the stop of the first one for the state to restore. */
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
     OffsetsResource(ConsoleContext context) {
         this.context = context;
+        listings = new Snapshots<>(name -> context.cluster().snapshot(() -> read(name)));
     }
 
+    /** Returns null while the brokers have yet to answer. */
     @GET
-    public Listing list(@QueryParam("name") @Nullable String name) {
-        Positions positions = offsets(ListQuery.required("name", name)).read(null);
+    public @Nullable Listing list(@QueryParam("name") @Nullable String name) {
+        return listings.get(ListQuery.required("name", name), SharedCluster.deadline())
+                .map(Snapshot.Taken::value)
+                .orElse(null);
+    }
+
+    private Listing read(String name) {
+        Positions positions = offsets(name).read(null);
         List<Row> rows = positions.rows().stream()
                 .map(row -> new Row(
                         partitionText(row.partition()),
@@ -112,6 +124,7 @@ public final class OffsetsResource {
             return outcome(change.run(target));
         } finally {
             changing.remove(name);
+            listings.invalidate(name);
         }
     }
 

@@ -18,7 +18,7 @@ function choices(plugins) {
         <div class="plugins">
           ${classes.map(name => html`
             <a class="card" href=${href(['connectors'], { new: 1, plugin: name })} aria-label=${name}>
-              <strong>${shortName(name)}</strong><span class="muted small">${name}</span>
+              <strong>${shortName(name)}</strong><span class="muted small">${name.replace(/\.?[^.]*$/, '')}</span>
             </a>`)}
         </div>
       <//>`;

@@ -1,4 +1,6 @@
-import { Button, Empty, ExactNumber, format, html, Loaded, LocalTable, path, Section, Table, useApi, useState } from '../../ui/index.js';
+import {
+  api, Button, Empty, ExactNumber, format, html, Loaded, LocalTable, path, Section, Table, useApi, usePoll, useState,
+} from '../../ui/index.js';
 import { EditDialog, MoveDialog, ResetDialog, UndoDialog } from './offset-dialogs.js';
 
 /** @typedef {import('./shared.js').Numeric} Numeric */
@@ -44,7 +46,7 @@ function Changes({ name, onUndo }) {
  * @param {{name: string}} props
  */
 export function Offsets({ name }) {
-  const poll = useApi('connectors/offsets', { name }, { intervalMs: 5000 });
+  const poll = usePoll(async signal => await api.get('connectors/offsets', { query: { name }, signal }) ?? undefined, [name]);
   const [open, setOpen] = useState(/** @type {{dialog: unknown, listing?: Listing, change?: number} | null} */ (null));
   /** @param {Listing} listing */
   function committed(listing) {

@@ -111,7 +111,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
       <${Tile} label="Running ${noun}s" value="${row.runningTasks} of ${row.tasks}" tone=${row.failedTasks ? 'bad' : undefined} />
     <//>
     <${Findings} title="Warnings" hint="Since the last start" findings=${warnings} />
-    <${ConnectorHistory} name=${row.name} height=${120} />
+    <div class="connector-charts"><${ConnectorHistory} name=${row.name} height=${120} /></div>
     <${Section} title="${nouns.part}s"><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
     ${!job && html`
       <${Section} card title=${sink ? 'Input topics' : 'Output topics'}>

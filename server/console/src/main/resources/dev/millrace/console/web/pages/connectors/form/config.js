@@ -5,6 +5,8 @@ import { ExactNumber, parseJson } from '../../../ui/index.js';
 /** Stands for a stored secret, also as a part of a value. */
 export const HIDDEN = '[hidden]';
 
+/** A stored secret, or a reference to a config provider. */
+const SECRET = /\[hidden]|\$\{[^}]*:/;
 const ADDRESS = /(^|[._-])(urls?|uris?|hosts?|hostnames?|servers?|endpoints?|address(es)?|ports?|nodes)$/i;
 
 /**
@@ -27,7 +29,7 @@ export const differences = (one, other) => Object.keys({ ...one, ...other }).fil
  * @param {Config} stored
  */
 export function redirectedSecrets(config, stored) {
-  const keepsSecret = Object.keys(stored).some(name => stored[name].includes(HIDDEN) && config[name]?.includes(HIDDEN));
+  const keepsSecret = Object.keys(stored).some(name => SECRET.test(stored[name]) && SECRET.test(config[name] ?? ''));
   return keepsSecret ? differences(config, stored).filter(name => isAddress(name, config[name])) : [];
 }
 

@@ -87,7 +87,7 @@ function Form({ plugin, stored, deployment, definitions, onApplied, onCancel }) 
   }
   /** @param {string} wanted */
   function open(wanted) {
-    if (!config.name || nameErrors(config.name, stored).length || (current && wrong.length)) {
+    if (!config.name || nameErrors(config.name, stored).length || (current && !error && wrong.length)) {
       setQuery({ find: null });
       setAttempts(attempts + 1);
     } else {

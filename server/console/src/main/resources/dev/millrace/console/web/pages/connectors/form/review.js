@@ -35,6 +35,9 @@ export function ReviewDialog({ config, isNew, deployment, onApplied, onClose }) 
         done="${name} is ${isNew ? 'created' : 'changed'}" command=${command('apply', [fileOf(name)], { deployment })}
         onApplied=${onApplied} onClose=${onClose}>
       <${OwnerNotice} deployment=${deployment} />
-      <p class="muted">${!isNew && 'The tasks restart with the new settings. '}For the command, save the JSON view as <code>${fileOf(name)}</code>.</p>
+      <p class="muted">
+        ${!isNew && 'The tasks restart with the new settings. '}
+        For the command, save the JSON view as <code>${fileOf(name)}</code>, and write out any new secret.
+      </p>
     <//>`;
 }
