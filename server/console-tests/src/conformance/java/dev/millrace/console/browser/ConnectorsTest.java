@@ -172,7 +172,8 @@ class ConnectorsTest extends BrowserCase {
 
         browser.click("Edit offsets");
         browser.expectStatus(400); // A dry run may see half of the text.
-        browser.fill("Offsets",
+        browser.fill(
+                "Offsets",
                 "{\"offsets\": [{\"partition\": {\"shard\": \"0\"}, \"offset\": {\"next\": 9007199254740993}}]}");
         confirm("Change", "{\"next\":9007199254740993}", "is running", "--file offsets.json");
 
