@@ -108,11 +108,10 @@ final class Commands {
                         new DlqShowCommand(),
                         new DlqReplayCommand()),
                 Task.of("Data", "read and write records", new TailCommand(), new ProduceCommand()),
+                Task.of("Data", "see topics", new TopicsCommand(), new TopicsDescribeCommand()),
                 Task.of(
                         "Data",
-                        "manage topics",
-                        new TopicsCommand(),
-                        new TopicsDescribeCommand(),
+                        "change topics",
                         new TopicsCreateCommand(),
                         new TopicsConfigureCommand(),
                         new TopicsGrowCommand(),
@@ -148,8 +147,12 @@ final class Commands {
                         new ClusterStopCommand(),
                         new ClusterRebalanceCommand(),
                         new ClusterRemoveCommand()),
-                Task.of("Set up", "add connectors and drivers", new PluginInstallCommand(), new PluginListCommand()),
-                Task.of("Set up", "complete words in a shell", new CompletionCommand()));
+                Task.of(
+                        "Set up",
+                        "add plugins or completion",
+                        new PluginInstallCommand(),
+                        new PluginListCommand(),
+                        new CompletionCommand()));
     }
 
     static CommandTree tree() {
