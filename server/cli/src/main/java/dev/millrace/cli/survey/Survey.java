@@ -35,6 +35,7 @@ public final class Survey implements AutoCloseable {
 
     private final ClusterClient client;
     private final Topics topics;
+    private final Map<String, Object> consumerSettings;
     private final Groups groups;
     private final Consumer<String> progress;
     private LogSizes sizes = LogSizes.UNKNOWN;
@@ -43,7 +44,8 @@ public final class Survey implements AutoCloseable {
     public Survey(BrokerAccess brokers, Consumer<String> progress) {
         this.client = brokers.client(REQUEST_TIMEOUT_MS);
         this.topics = new Topics(client, () -> sizes, SharedCluster::nowMs);
-        this.groups = new Groups(client, brokers.config(Map.of()));
+        this.consumerSettings = brokers.config(Map.of());
+        this.groups = new Groups(client, consumerSettings);
         this.progress = progress;
     }
 
@@ -97,6 +99,11 @@ public final class Survey implements AutoCloseable {
     public GroupDetails group(String name) {
         clusterId();
         return groups.details(groups.find(name));
+    }
+
+    /** Returns the frames of a live view, which the caller closes first. */
+    public LiveFrames live(WorkerWatch worker, Predicate<TopicSummary> filter) {
+        return new LiveFrames(new SharedCluster(client.admin(), client.address(), consumerSettings), worker, filter);
     }
 
     public TopicChanges topicChanges(boolean dryRun) {

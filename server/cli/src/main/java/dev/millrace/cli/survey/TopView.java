@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.kafka.common.utils.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Shows frames on a terminal until the user quits. Another thread reads them, so a slow cluster never holds up the keys. */
 public final class TopView {
+    private static final String MEASURING = "still measuring";
     private static final long KEY_POLL_MS = 50;
     private static final long SIZE_POLL_MS = 1_000;
 
@@ -26,11 +26,11 @@ public final class TopView {
     private record Reading(
             @Nullable TopFrame frame, String time, @Nullable String error) {}
 
-    private final Supplier<TopFrame> frames;
+    private final LiveFrames frames;
     private final String address;
-    private volatile Reading latest = new Reading(null, "", null);
+    private volatile Reading latest = new Reading(null, MEASURING, null);
 
-    public TopView(Supplier<TopFrame> frames, String address) {
+    public TopView(LiveFrames frames, String address) {
         this.frames = frames;
         this.address = address;
     }
@@ -58,9 +58,9 @@ public final class TopView {
 
     private void read() {
         try {
-            TopFrame frame = frames.get();
-            latest = new Reading(
-                    frame, DateTimeFormatter.ofPattern("HH:mm:ss").format(LocalTime.now(ZoneId.systemDefault())), null);
+            TopFrame frame = frames.next();
+            String time = DateTimeFormatter.ofPattern("HH:mm:ss").format(LocalTime.now(ZoneId.systemDefault()));
+            latest = new Reading(frame, frames.isComplete() ? time : time + ", " + MEASURING, null);
         } catch (RuntimeException e) {
             Reading before = latest;
             latest = new Reading(
@@ -71,7 +71,7 @@ public final class TopView {
     private List<String> lines(Reading reading, Terminal.Size size) {
         int columns = size.columns() - 1; // The last column would be erased with the rest of the screen.
         List<String> lines = new ArrayList<>();
-        lines.add(address + "   " + (reading.frame() == null ? "measuring" : reading.time()) + "   q quits");
+        lines.add(address + "   " + reading.time() + "   q quits");
         if (reading.error() != null) {
             lines.add("error: " + reading.error());
         }

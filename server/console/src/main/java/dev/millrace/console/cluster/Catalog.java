@@ -93,17 +93,18 @@ public final class Catalog<T> {
         return wanted.stream().collect(Collectors.toMap(nameOf, this::withFigures));
     }
 
-    /** Returns a page; empty while the first listing is under way. */
+    /** Returns a page, whose first rows are measured first; empty while the first listing is under way. */
     public Optional<Page<T>> page(Predicate<T> filter, Comparator<T> order, int offset, int limit, Deadline deadline) {
         Map<String, T> listed = listing(deadline).orElse(null);
         if (listed == null) {
             return Optional.empty();
         }
         measured.keySet().retainAll(listed.keySet());
+        int visibleMax = Math.min(limit, Chunks.SIZE);
         // A small cluster is measured whole, so that its first page already has the final order.
-        List<T> visible = listed.size() <= limit
+        List<T> visible = listed.size() <= visibleMax
                 ? List.copyOf(listed.values())
-                : slice(matching(listed, filter, order), offset, limit).stream()
+                : slice(matching(listed, filter, order), offset, visibleMax).stream()
                         .map(nameOf)
                         .map(listed::get)
                         .toList();

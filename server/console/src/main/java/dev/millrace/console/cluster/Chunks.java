@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Splits the names of a large cluster into requests of a moderate size. */
 public final class Chunks {
-    private static final int SIZE = 500;
+    static final int SIZE = 500;
 
     private Chunks() {}
 

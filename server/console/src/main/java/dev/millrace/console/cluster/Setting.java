@@ -66,9 +66,9 @@ public record Setting(
         String value = entry.value() == null ? null : hide(entry.name(), entry.value());
         return new Setting(
                 entry.name(),
-                entry.isSensitive() && changed ? LiteralSecrets.HIDDEN : value,
+                entry.isSensitive() && (changed || value != null) ? LiteralSecrets.HIDDEN : value,
                 changed,
-                changed ? inherited : null,
+                changed && !entry.isSensitive() ? inherited : null,
                 entry.documentation() == null
                         ? null
                         : entry.documentation()

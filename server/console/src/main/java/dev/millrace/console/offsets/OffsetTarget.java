@@ -3,6 +3,7 @@ package dev.millrace.console.offsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.console.cluster.groups.Place;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides the wanted offsets of a connector from its present ones. Throws {@link RequestRefusedException} for an impossible target. */
 public interface OffsetTarget {
     /** The texts that {@link #place} accepts. */
-    String PLACES = "earliest, latest, an offset, or a time with its zone, such as 2026-01-31T08:00:00Z";
+    String PLACES = Place.FORMS;
 
     List<OffsetEntry> offsets(Positions present);
 
@@ -28,9 +29,10 @@ public interface OffsetTarget {
 
     /** Moves a sink to {@code earliest}, {@code latest}, an offset or a time. Empty for another text. */
     static Optional<OffsetTarget> place(PartitionChoice choice, String place) {
-        return place.matches("\\d{1,18}")
-                ? Optional.of(at(choice, Long.parseLong(place)))
-                : RangeTarget.parse(choice, place);
+        return Place.parse(place)
+                .map(parsed -> parsed instanceof Place.Offset exact
+                        ? at(choice, exact.offset())
+                        : RangeTarget.of(choice, parsed));
     }
 
     private static OffsetTarget at(PartitionChoice choice, long offset) {

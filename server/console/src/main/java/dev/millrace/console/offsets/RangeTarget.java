@@ -1,11 +1,9 @@
 package dev.millrace.console.offsets;
 
 import dev.millrace.connect.deploy.PartitionRange;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import dev.millrace.console.cluster.groups.Place;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +13,12 @@ public record RangeTarget(
         ToLongFunction<PartitionRange> place,
         @Nullable Long timeMs) implements OffsetTarget {
 
-    static Optional<OffsetTarget> parse(PartitionChoice choice, String text) {
-        return switch (text) {
-            case "earliest" -> Optional.of(new RangeTarget(choice, PartitionRange::start, null));
-            case "latest" -> Optional.of(new RangeTarget(choice, PartitionRange::end, null));
-            default -> parseTime(text).map(timeMs -> new RangeTarget(choice, PartitionRange::atTime, timeMs));
-        };
-    }
-
-    private static Optional<Long> parseTime(String text) {
-        try {
-            return Optional.of(
-                    OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return Optional.empty();
+    /** Returns the target for an end or a time. */
+    static OffsetTarget of(PartitionChoice choice, Place place) {
+        if (place instanceof Place.Time time) {
+            return new RangeTarget(choice, PartitionRange::atTime, time.timeMs());
         }
+        return new RangeTarget(choice, place == Place.End.EARLIEST ? PartitionRange::start : PartitionRange::end, null);
     }
 
     @Override

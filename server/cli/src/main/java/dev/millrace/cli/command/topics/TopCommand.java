@@ -9,15 +9,17 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.RestCommand;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.survey.LiveFrames;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopFrame;
 import dev.millrace.cli.survey.TopView;
 import dev.millrace.cli.survey.WorkerWatch;
+import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.logging.Logs;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace top}: a live view of topics, groups, connectors and jobs. */
@@ -49,7 +51,7 @@ public final class TopCommand implements Command {
                         .addOption(Command.valued(
                                 "interval",
                                 "SECONDS",
-                                "The time between two frames. Default: " + INTERVAL_SECONDS + "."))
+                                "The pause between two frames. Default: " + INTERVAL_SECONDS + "."))
                         .addOption(Command.valued(
                                 "output", "FORMAT", "text or json: json is one frame with all rows. Default: text.")))
                 .addOption(RestCommand.urlOption());
@@ -67,17 +69,18 @@ public final class TopCommand implements Command {
         RestClient worker = RestCommand.client(invocation);
         BrokerAccess brokers = BrokerOptions.accessOrDefault(invocation);
         Logs.hideClientRetries();
-        try (var cluster = new Survey(brokers, live ? note -> {} : invocation::progress)) {
+        try (var cluster = new Survey(brokers, invocation::progress)) {
             String clusterId = cluster.clusterId();
             var watch = new WorkerWatch(worker, invocation.has("url") ? null : clusterId);
-            Supplier<TopFrame> frames = () -> watch.frame(
-                    () -> cluster.topics(topic -> invocation.has("internal") || !topic.internal()),
-                    () -> cluster.groups(name -> true));
+            Predicate<TopicSummary> shown = topic -> invocation.has("internal") || !topic.internal();
             if (live) {
-                new TopView(frames, brokers.bootstrapServers()).show(invocation.out(), interval);
+                try (LiveFrames frames = cluster.live(watch, shown)) {
+                    new TopView(frames, brokers.bootstrapServers()).show(invocation.out(), interval);
+                }
                 return 0;
             }
-            TopFrame frame = Survey.withRates(frames);
+            TopFrame frame = Survey.withRates(
+                    () -> watch.frame(() -> cluster.topics(shown), () -> cluster.groups(name -> true)));
             List<String> lines = json
                     ? List.of(new ObjectMapper().writeValueAsString(frame))
                     : frame.lines(Integer.MAX_VALUE, PRINTED_LINES);

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes and deletes topics. A dry run makes the same checks, and changes nothing. Any thread. */
@@ -75,8 +77,14 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
                 .configs(settings);
         CreateTopicsResult result =
                 client.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(dryRun));
-        String action = "create topic " + name;
-        client.get(action, result.all());
+        try {
+            client.get("create topic " + name, result.all());
+        } catch (ClusterException e) {
+            if (e.getCause() instanceof InvalidConfigurationException) {
+                refuseMisspelt(settings.keySet());
+            }
+            throw e;
+        }
         // The broker tells its defaults only to a user who may read the topic's settings.
         Deadline deadline = client.deadline();
         return new Created(
@@ -184,6 +192,20 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
         return topics.stream().map(topic -> removed(topic, ranges)).toList();
     }
 
+    /** Refuses an unknown setting with the nearest known one. Brokers list the settings only of an existing topic. */
+    private void refuseMisspelt(Set<String> keys) {
+        for (String other : client.topicNames().stream().limit(1).toList()) {
+            List<String> known = Setting.read(client, resource(other)).stream()
+                    .map(Setting::name)
+                    .toList();
+            for (String key : keys) {
+                if (!known.contains(key)) {
+                    throw unknown(key, known);
+                }
+            }
+        }
+    }
+
     private TopicDescription changeable(String name) {
         TopicDescription topic = client.describe(name);
         if (topic.isInternal()) {
@@ -203,10 +225,14 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
     private static Setting known(Map<String, Setting> settings, String key) {
         Setting setting = settings.get(key);
         if (setting == null) {
-            throw ClusterException.refused(ClusterException.unknown(
-                    "setting", key, settings.keySet(), "millrace topics describe --all lists them"));
+            throw unknown(key, settings.keySet());
         }
         return setting;
+    }
+
+    private static ClusterException unknown(String setting, Collection<String> known) {
+        return ClusterException.refused(
+                ClusterException.unknown("setting", setting, known, "millrace topics describe NAME --all lists them"));
     }
 
     private static ConfigResource resource(String topic) {

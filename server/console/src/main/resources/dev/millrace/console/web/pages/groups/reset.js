@@ -31,8 +31,8 @@ const PLAN_ROWS_MAX = 200;
 
 /** @param {Move} move */
 function effect({ distance, note }) {
-  const words = distance === null ? 'first offset' : Number(distance) === 0 ? 'stays'
-    : `${distance < 0 ? 'reads again' : 'skips'} ${format.number(Math.abs(distance))}`;
+  const words = distance === null ? 'new offset' : Number(distance) === 0 ? 'stays'
+    : `${distance < 0 ? 'replays' : 'skips'} ${format.number(Math.abs(distance))}`;
   return html`<span class=${Number(distance) > 0 ? 'toned warn' : ''}>${words}</span>${note && html`<span class="muted">; ${note}</span>`}`;
 }
 

@@ -1,4 +1,6 @@
-import { about, Badge, format, html, Loaded, Notice, PagedTable, PageHeader, Section, Status, Table, Tile, Tiles } from '../../ui/index.js';
+import {
+  about, Badge, format, html, Loaded, NodeHistory, Notice, PagedTable, PageHeader, Section, Status, Table, Tile, Tiles,
+} from '../../ui/index.js';
 import { PLACEMENT } from '../cluster/partition-columns.js';
 import { figure, Freshness, link, useSnapshot } from '../cluster/shared.js';
 import { nodesOf, NodeState } from './overview.js';
@@ -86,5 +88,6 @@ export default function Nodes() {
   const poll = useSnapshot('nodes');
   return html`
     <${PageHeader} title="Nodes" subtitle=${poll.data && `Cluster ${poll.data.status.clusterId}`} />
-    <${Loaded} poll=${poll}>${(/** @type {Overview} */ overview) => html`<${Cluster} overview=${overview} />`}<//>`;
+    <${Loaded} poll=${poll}>${(/** @type {Overview} */ overview) => html`<${Cluster} overview=${overview} />`}<//>
+    <${Section} title="The last hour" hint="of the node that serves this page"><${NodeHistory} height=${120} /><//>`;
 }
