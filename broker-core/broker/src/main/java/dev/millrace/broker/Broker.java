@@ -12,6 +12,8 @@ import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.quorum.MetadataDirectory;
 import dev.millrace.broker.metadata.quorum.SingleNodeMetadataLog;
+import dev.millrace.broker.metrics.MetricSink;
+import dev.millrace.broker.metrics.Totals;
 import dev.millrace.broker.network.NetworkServer;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
@@ -25,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -55,6 +58,7 @@ public final class Broker implements AutoCloseable {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private final CompletableFuture<String> failure = new CompletableFuture<>();
+    private final NodeMetrics metrics;
     private final ClientQuotas quotas;
     private final MetricsReporters reporters;
     private final Policies policies;
@@ -69,11 +73,12 @@ public final class Broker implements AutoCloseable {
         this.config = config;
         this.fatal = fatal;
         this.quotas = config.quotas();
+        this.metrics = new NodeMetrics(config.nodeId());
         try {
             this.reporters = register(new MetricsReporters(config));
             this.policies = register(new OperatorPolicies(config)).policies();
             // Bind the ports first: a port in use is the most common error, and nothing has been changed yet.
-            this.network = register(new NetworkServer(config.network(), quotas, fatal));
+            this.network = register(metrics.add(new NetworkServer(config.network(), quotas, fatal)));
             this.advertised = config.listeners().advertisedFor(network.bind());
             this.directories = register(new DataDirectories(config.directories(), config.metadataLogDir()));
             this.threads = register(new NodeThreads(config.diskThreads(), fatal));
@@ -175,6 +180,7 @@ public final class Broker implements AutoCloseable {
                         config.rack(),
                         entry.settings.broker() ? advertised : List.of(),
                         controllerEndpoints));
+        metrics.add(node);
         register(node::closeController);
         onClose(node.raft::stop);
         reporters.start(clusterId, threads.diskPool);
@@ -190,8 +196,9 @@ public final class Broker implements AutoCloseable {
             return List.of();
         }
         boolean separate = entry.settings.broker();
-        NetworkServer server =
-                separate ? register(new NetworkServer(config.controllerNetwork(), config.quotas(), fatal)) : network;
+        NetworkServer server = separate
+                ? register(metrics.add(new NetworkServer(config.controllerNetwork(), config.quotas(), fatal)))
+                : network;
         List<Endpoint> endpoints = separate ? listeners.advertisedFor(server.bind()) : advertised;
         register(server::drain);
         server.start(entry.controllerHandlers());
@@ -208,7 +215,7 @@ public final class Broker implements AutoCloseable {
         return broker.start(() -> network.start(table));
     }
 
-    /** Takes the unusable log directories out of service, and connects the dynamic settings. */
+    /** Takes the unusable log directories out of service, and connects the dynamic settings and the metrics. */
     private void prepare(BrokerServices services) {
         Map<Path, ConfigException> unusable = directories.unusable();
         if (unusable.keySet().containsAll(config.logDirs())) {
@@ -217,6 +224,7 @@ public final class Broker implements AutoCloseable {
         }
         unusable.forEach((path, cause) -> services.partitions.failLogDir(
                 environment.logDirs().get(config.logDirs().indexOf(path)), cause));
+        metrics.add(services);
         services.metadata.subscribe(
                 new DynamicSettings(config, network, quotas, services.partitions, threads.diskPool));
     }
@@ -302,6 +310,16 @@ public final class Broker implements AutoCloseable {
     /** Returns whether the latest metadata that this broker has seen contains the topic. */
     public boolean hasTopic(String name) {
         return image.get().topic(name) != null;
+    }
+
+    /** Passes the node's series to the sink. Waits some seconds at most for coordinators and other brokers. */
+    public void reportMetrics(MetricSink sink) {
+        metrics.report(sink);
+    }
+
+    /** Returns the main counts without waiting; empty on a node that is only a controller. */
+    public Optional<Totals> totals() {
+        return Optional.ofNullable(metrics.totals());
     }
 
     /** Answers the requests in flight, flushes the logs and stops, within seconds. Idempotent. */

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class BrokerServices {
     final Partitions partitions;
     final MetadataService metadata;
+    final GroupCoordinator groups;
+    final @Nullable BrokerChannel brokers;
 
     private final BrokerConfig config;
     private final NodeEnvironment environment;
     private final InternalTopics coordinatorTopics;
-    private final GroupCoordinator groups;
     private final TransactionCoordinator transactions;
 
     /** @param brokers null on a standalone node */
@@ -38,6 +39,7 @@ final class BrokerServices {
         this.config = config;
         this.environment = environment;
         this.metadata = metadata;
+        this.brokers = brokers;
         List<Loop> loops = IntStream.range(0, environment.partitionLoops())
                 .mapToObj(i -> environment.newLoop().apply("partition-" + i))
                 .toList();

@@ -14,6 +14,9 @@ import dev.millrace.broker.coordinator.group.shard.GroupShard;
 import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.metrics.EndOffsets;
+import dev.millrace.broker.metrics.GroupSeries;
+import dev.millrace.broker.metrics.MetricSink;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.request.ApiHandler;
@@ -69,6 +72,10 @@ final class GroupCoordinator {
         TxnOffsetCommitVerifier offsetsVerifier =
                 new LocalTxnOffsetCommitVerifier(group -> partitionOf(group, partitions), verifier);
         return GroupApis.handlers(runtime, this::image, Uuid::randomUuid, offsetsVerifier, consumerProtocolEnabled);
+    }
+
+    void report(EndOffsets ends, MetricSink sink) {
+        GroupSeries.report(runtime, this::image, ends, sink);
     }
 
     private @Nullable Partition partitionOf(String group, Partitions partitions) {

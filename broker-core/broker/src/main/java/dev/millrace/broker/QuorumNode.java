@@ -16,6 +16,9 @@ import dev.millrace.broker.metadata.quorum.kraft.QuorumFounding;
 import dev.millrace.broker.metadata.quorum.kraft.RaftEnvironment;
 import dev.millrace.broker.metadata.quorum.kraft.RaftMember;
 import dev.millrace.broker.metadata.quorum.kraft.RaftNode;
+import dev.millrace.broker.metrics.ControllerSeries;
+import dev.millrace.broker.metrics.MetricSink;
+import dev.millrace.broker.metrics.QuorumSeries;
 import dev.millrace.broker.peer.ControllerChannel;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.controller.ControllerContext;
@@ -24,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +41,8 @@ final class QuorumNode {
     private final ClientQuotas mutationQuotas;
     private final ImageLoader loader;
     private final boolean listed;
-    private @Nullable ControllerHost controller;
+    private final LongAdder uncleanElections = new LongAdder();
+    private volatile @Nullable ControllerHost controller;
 
     /** Founds the quorum if necessary, and opens the log. Blocks on the disk. */
     QuorumNode(QuorumEntry entry, QuorumDiscovery.Outcome found, NodeIdentity identity) throws IOException {
@@ -83,7 +88,19 @@ final class QuorumNode {
     private void onChange(ImageChange change) {
         entry.image = change.after();
         mutationQuotas.set(change.after().clients().quotas());
+        ControllerHost host = controller;
+        if (host != null && host.isActive()) {
+            uncleanElections.add(change.uncleanElections());
+        }
         images.onChange(change);
+    }
+
+    void report(MetricSink sink) {
+        QuorumSeries.report(raft, sink);
+        ControllerHost host = controller;
+        if (host != null) {
+            ControllerSeries.report(host.isActive(), images.image(), uncleanElections.sum(), sink);
+        }
     }
 
     /** Completes when a controller has been admitted to the quorum; at once without that role. */

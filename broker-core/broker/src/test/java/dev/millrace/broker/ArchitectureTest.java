@@ -58,6 +58,7 @@ class ArchitectureTest {
     /** A package may only import packages that come later. The implementation of a port comes before the port. */
     private static final List<String> ORDER = List.of(
             "",
+            ".metrics",
             ".network",
             ".membership",
             ".replication",

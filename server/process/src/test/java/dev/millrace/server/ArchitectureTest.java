@@ -1,5 +1,7 @@
 package dev.millrace.server;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
@@ -18,6 +20,10 @@ class ArchitectureTest {
             .definedBy("dev.millrace.server.assembly..")
             .layer("http")
             .definedBy("dev.millrace.server.http..")
+            .layer("metrics")
+            .definedBy("dev.millrace.server.metrics..")
+            .layer("history")
+            .definedBy("dev.millrace.server.history..")
             .layer("config")
             .definedBy("dev.millrace.server.config..")
             .layer("logging")
@@ -25,6 +31,10 @@ class ArchitectureTest {
             .whereLayer("assembly")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("http")
+            .mayOnlyBeAccessedByLayers("assembly")
+            .whereLayer("metrics")
+            .mayOnlyBeAccessedByLayers("assembly")
+            .whereLayer("history")
             .mayOnlyBeAccessedByLayers("assembly")
             .whereLayer("config")
             .mayOnlyBeAccessedByLayers("assembly", "http")
@@ -44,8 +54,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("dev.millrace.server.assembly")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.millrace.broker..");
+            .dependOnClassesThat(resideInAPackage("dev.millrace.broker..")
+                    .and(resideOutsideOfPackage("dev.millrace.broker.metrics")));
 
     @ArchTest
     static final ArchRule only_http_knows_the_server_behind_it = noClasses()

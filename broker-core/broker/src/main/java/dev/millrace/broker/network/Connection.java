@@ -48,6 +48,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Throttle throttle;
     private final RequestCodec codec;
     private final Connections all;
+    private final ListenerRequests requests;
     private final FrameReader frames;
     private final ConnectionMemory memory;
     private final StalledRequestTimeout stalledRequest;
@@ -86,6 +87,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.table = table;
         this.codec = new RequestCodec(table.versions());
         this.all = all;
+        this.requests = all.requestsOf(peer.listener());
         this.frames = frames;
         this.memory = new ConnectionMemory(all.requestMemory(), this::onMemoryFree);
         this.stalledRequest = new StalledRequestTimeout(this, memory);
@@ -259,7 +261,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             frame.release();
             throw e;
         }
-        InFlightRequest inFlight = new InFlightRequest(this, request, frame);
+        InFlightRequest inFlight = new InFlightRequest(
+                this, request, frame, requests.of(request.header().apiKey()));
         responses.add(inFlight);
         backpressure.onRequest(inFlight.bytesHeld());
         memory.onRequestComplete(inFlight);

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ final class Connections {
     private final LogRateLimit logLimit = new LogRateLimit(LINES_PER_SECOND_MAX, nowMs());
     private final ConnectionLimiter limiter;
     private final Set<Connection> open = new HashSet<>();
+    private final Map<String, ListenerRequests> requests = new ConcurrentHashMap<>();
 
     /** Callbacks of listeners that wait for a free place. */
     private final List<Runnable> roomCallbacks = new ArrayList<>();
@@ -176,6 +179,16 @@ final class Connections {
             }
             notifyAll();
         }
+    }
+
+    ListenerRequests requestsOf(String listener) {
+        return requests.computeIfAbsent(listener, ListenerRequests::new);
+    }
+
+    synchronized int size(String listener) {
+        return (int) open.stream()
+                .filter(connection -> connection.peer().listener().equals(listener))
+                .count();
     }
 
     synchronized int size() {

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
     private static final int UNCOUNTED_BYTES_MAX = 16 << 10;
 
     private final Connection connection;
+    private final RequestCounter counter;
+    private final long decodedNanos = System.nanoTime();
 
     /** Null after the answer, so that a slow client does not keep the request in memory. */
     private RequestCodec.@Nullable Decoded request;
@@ -47,7 +50,8 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
     private boolean done;
 
     /** @param frame the request's bytes; this object releases them */
-    InFlightRequest(Connection connection, RequestCodec.Decoded request, ByteBuf frame) {
+    InFlightRequest(Connection connection, RequestCodec.Decoded request, ByteBuf frame, RequestCounter counter) {
+        this.counter = counter;
         this.connection = connection;
         this.request = request;
         if (request.retainsFrame()) {
@@ -92,15 +96,13 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
 
     /** Returns whether an unsent answer reports an error. */
     static boolean hasError(ApiMessage answer) {
-        return answer instanceof ProduceResponseData produced
-                && produced.responses().stream()
-                        .flatMap(topic -> topic.partitionResponses().stream())
-                        .anyMatch(partition -> partition.errorCode() != 0);
+        return ResponseErrors.first(answer) != 0;
     }
 
     @Override
     public void answer(ApiMessage value) {
         if (answered.compareAndSet(false, true)) {
+            count(ResponseErrors.first(value));
             connection.onAnswer(this, value);
         } else {
             logSecondAnswer();
@@ -119,10 +121,15 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
         if (mapped != null) {
             answer(mapped.data());
         } else if (answered.compareAndSet(false, true)) {
+            count(Errors.forException(error).code());
             connection.onUnanswerable(this);
         } else {
             logSecondAnswer();
         }
+    }
+
+    private void count(short errorCode) {
+        counter.add(System.nanoTime() - decodedNanos, errorCode);
     }
 
     private void logSecondAnswer() {

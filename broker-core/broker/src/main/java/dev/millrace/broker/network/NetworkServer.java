@@ -19,7 +19,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -141,6 +143,22 @@ public final class NetworkServer implements AutoCloseable {
     /** Creates a client for other nodes that shares this server's loops and buffers. Close it before the server. */
     public PeerClient newClient(String clientId) {
         return new PeerClient(clientId, loops, allocator, fatal);
+    }
+
+    /** Returns the number of open connections by listener. */
+    public Map<String, Integer> connectionCounts() {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        config.listeners().forEach(listener -> counts.put(listener.listener(), connections.size(listener.listener())));
+        return counts;
+    }
+
+    /** Returns a counter for each listener and API that has had a request. */
+    public List<RequestCounter> requests() {
+        List<RequestCounter> counters = new ArrayList<>();
+        for (Endpoint listener : config.listeners()) {
+            counters.addAll(connections.requestsOf(listener.listener()).all());
+        }
+        return counters;
     }
 
     /** Changes the connection limits. Closes connections over the new limit, the least recently used first. */

@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.peer.PeerTraffic;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -16,13 +17,22 @@ final class PeerCall {
     record Reply(AbstractResponse response, Runnable release) {}
 
     final AbstractRequest.Builder<?> request;
+    final @Nullable PeerTraffic traffic;
     private final boolean lends;
     private final ResponseCallback<Reply> callback;
     private @Nullable Future<?> timeout;
     private boolean done;
 
-    /** @param lends whether the response may refer to the receive buffer */
-    PeerCall(AbstractRequest.Builder<?> request, boolean lends, ResponseCallback<Reply> callback) {
+    /**
+     * @param lends whether the response may refer to the receive buffer
+     * @param traffic counts the request and its response; null for none
+     */
+    PeerCall(
+            AbstractRequest.Builder<?> request,
+            boolean lends,
+            @Nullable PeerTraffic traffic,
+            ResponseCallback<Reply> callback) {
+        this.traffic = traffic;
         this.request = request;
         this.lends = lends;
         this.callback = callback;
@@ -34,6 +44,9 @@ final class PeerCall {
 
     /** @param frame stays the caller's */
     void answer(ByteBuf frame, RequestHeader header) {
+        if (traffic != null) {
+            traffic.onResponse(Integer.BYTES + frame.readableBytes());
+        }
         AbstractResponse response = AbstractResponse.parseResponse(
                 lends ? frame.nioBuffer() : ByteBuffer.wrap(ByteBufUtil.getBytes(frame)), header);
         if (!done) {

@@ -1,6 +1,7 @@
 package dev.millrace.broker.network;
 
 import dev.millrace.broker.peer.PeerNetwork;
+import dev.millrace.broker.peer.PeerTraffic;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.thread.FatalErrorHandler;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns a node's outgoing connections. A server answers the requests of a connection in order, so each request in flight has a connection of its own.
@@ -64,10 +66,9 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The response is parsed for the request's key.
     public <R extends AbstractResponse> void send(
             Node to, AbstractRequest.Builder<?> request, long timeoutMs, ResponseCallback<R> callback) {
-        submit(to, request, false, timeoutMs, new MappedCallback<>(callback, reply -> (R) reply.response()));
+        submit(to, copying(request, null, callback), timeoutMs);
     }
 
     @Override
@@ -76,26 +77,32 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
             AbstractRequest.Builder<FetchRequest> request,
             long timeoutMs,
             ResponseCallback<Fetched> callback) {
-        submit(
-                to,
-                request,
-                true,
-                timeoutMs,
-                new MappedCallback<>(
-                        callback,
-                        reply ->
-                                new Fetched((FetchResponseData) reply.response().data(), reply.release())));
+        ResponseCallback<PeerCall.Reply> onReply = new MappedCallback<>(
+                callback,
+                reply -> new Fetched((FetchResponseData) reply.response().data(), reply.release()));
+        submit(to, new PeerCall(request, true, null, onReply), timeoutMs);
     }
 
-    private void submit(
-            Node to,
-            AbstractRequest.Builder<?> request,
-            boolean lends,
-            long timeoutMs,
-            ResponseCallback<PeerCall.Reply> callback) {
+    @Override
+    public PeerNetwork countedIn(PeerTraffic traffic) {
+        return new PeerNetwork() {
+            @Override
+            public <R extends AbstractResponse> void send(
+                    Node to, AbstractRequest.Builder<?> request, long timeoutMs, ResponseCallback<R> callback) {
+                submit(to, copying(request, traffic, callback), timeoutMs);
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked") // The response is parsed for the request's key.
+    private static <R extends AbstractResponse> PeerCall copying(
+            AbstractRequest.Builder<?> request, @Nullable PeerTraffic traffic, ResponseCallback<R> callback) {
+        return new PeerCall(request, false, traffic, new MappedCallback<>(callback, reply -> (R) reply.response()));
+    }
+
+    private void submit(Node to, PeerCall call, long timeoutMs) {
         if (!closed) {
-            Pool pool = pools.computeIfAbsent(new Destination(to.host(), to.port(), request.apiKey()), Pool::new);
-            PeerCall call = new PeerCall(request, lends, callback);
+            Pool pool = pools.computeIfAbsent(new Destination(to.host(), to.port(), call.request.apiKey()), Pool::new);
             pool.loop.execute(() -> fatal.guard("peer client", () -> pool.add(call, timeoutMs)));
         }
     }

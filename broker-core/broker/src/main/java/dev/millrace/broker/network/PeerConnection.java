@@ -100,23 +100,25 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
         AbstractRequest.Builder<?> request = next.request;
         try {
-            write(request.build(versions.latestUsableVersion(
+            int bytes = write(request.build(versions.latestUsableVersion(
                     request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())));
+            if (next.traffic != null) {
+                next.traffic.onRequest(bytes);
+            }
         } catch (UnsupportedVersionException e) {
             close(e);
         }
     }
 
-    private void write(AbstractRequest request) {
+    /** Returns the size of the frame. */
+    private int write(AbstractRequest request) {
         Channel open = Objects.requireNonNull(channel);
         sent = new RequestHeader(request.apiKey(), request.version(), clientId, ++correlationId);
         ByteBuffer bytes = request.serializeWithHeader(sent);
+        int size = Integer.BYTES + bytes.remaining();
         open.writeAndFlush(
-                open.alloc()
-                        .directBuffer(Integer.BYTES + bytes.remaining())
-                        .writeInt(bytes.remaining())
-                        .writeBytes(bytes),
-                open.voidPromise());
+                open.alloc().directBuffer(size).writeInt(bytes.remaining()).writeBytes(bytes), open.voidPromise());
+        return size;
     }
 
     @Override

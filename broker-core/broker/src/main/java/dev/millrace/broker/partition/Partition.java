@@ -37,6 +37,7 @@ public final class Partition {
     private final PartitionListener listener;
     private final Executor diskPool;
     private final StorageListener storageEvents;
+    private final Traffic traffic;
     private final PartitionReads reads = new PartitionReads(this);
     private final PartitionFollower follower = new PartitionFollower(this);
     private final LeadershipCheck leadershipCheck = new LeadershipCheck(this);
@@ -67,6 +68,7 @@ public final class Partition {
             PartitionListener listener,
             PartitionImage image,
             PartitionConfig config,
+            Traffic traffic,
             StorageListener storageEvents) {
         this.id = id;
         this.nodeId = nodeId;
@@ -74,6 +76,7 @@ public final class Partition {
         this.listener = listener;
         this.image = image;
         this.config = config;
+        this.traffic = traffic;
         this.storageEvents = storageEvents;
         this.diskPool = diskPool;
         this.retention = new PartitionRetention(this, diskPool);
@@ -104,6 +107,11 @@ public final class Partition {
     /** Retention, DeleteRecords and compaction. */
     public PartitionRetention retention() {
         return retention;
+    }
+
+    /** The counters of the partition's topic. Any thread. */
+    public Traffic traffic() {
+        return traffic;
     }
 
     public PartitionFollower follower() {
@@ -174,6 +182,20 @@ public final class Partition {
     /** Returns whether the rest of the cluster may have moved on without this broker. */
     public boolean mayBeOutdated() {
         return cluster != null && cluster.isIsolated() && image.replicas().size() > 1;
+    }
+
+    public boolean isLeader() {
+        return leadership instanceof Leadership.Leading;
+    }
+
+    /** Returns whether the replica has its log, as the leader or a follower. */
+    public boolean isOpen() {
+        return leadership instanceof Leadership.Serving;
+    }
+
+    /** Returns the number of in-sync replicas that a write with acks=all needs. */
+    public int minIsr() {
+        return cluster == null ? config.minInsyncReplicas() : replication.minIsr();
     }
 
     boolean isInSync() {

@@ -47,8 +47,7 @@ public final class PartitionWrites {
         try {
             Leadership.Leading leading = partition.leading();
             if (acks == PartitionReplication.ACKS_ALL) {
-                requireEnoughReplicas(
-                        partition.cluster() == null ? partition.config().minInsyncReplicas() : replication.minIsr());
+                requireEnoughReplicas(partition.minIsr());
             }
             requireFirstBatchFirst(leading, batches);
             result = appendOf(TransactionalBatch.of(batches), leading, batches);
@@ -88,12 +87,12 @@ public final class PartitionWrites {
     private AppendResult appendOf(
             @Nullable TransactionalBatch transactional, Leadership.Leading leading, ByteBuffer batches) {
         if (transactional == null) {
-            return append(leading, batches, AppendOrigin.CLIENT);
+            return appendRecords(leading, batches, AppendOrigin.CLIENT);
         }
         if (partition.config().verifiesTransactions()) {
             verifications.require(transactional, leading.log());
         }
-        AppendResult result = append(leading, batches, AppendOrigin.CLIENT);
+        AppendResult result = appendRecords(leading, batches, AppendOrigin.CLIENT);
         if (!result.duplicate()) {
             verifications.onAppended(transactional);
         }
@@ -154,7 +153,7 @@ public final class PartitionWrites {
         if (partition.config().verifiesTransactions()) {
             transactional.forEach(batch -> verifications.require(batch, leading.log()));
         }
-        AppendResult result = append(leading, batches, AppendOrigin.COORDINATOR);
+        AppendResult result = appendRecords(leading, batches, AppendOrigin.COORDINATOR);
         transactional.forEach(verifications::onAppended);
         return result;
     }
@@ -204,6 +203,17 @@ public final class PartitionWrites {
             return;
         }
         replication.acknowledge(result, PartitionReplication.ACKS_ALL, timeoutMs, callback);
+    }
+
+    /** Appends and counts batches that are no markers. */
+    private AppendResult appendRecords(Leadership.Leading leading, ByteBuffer batches, AppendOrigin origin) {
+        int bytes = batches.remaining();
+        AppendResult result = append(leading, batches, origin);
+        if (!result.duplicate()) {
+            partition.traffic().add(Traffic.Count.RECORDS_IN, result.lastOffset() - result.baseOffset() + 1);
+            partition.traffic().add(Traffic.Count.BYTES_IN, bytes);
+        }
+        return result;
     }
 
     private AppendResult append(Leadership.Leading leading, ByteBuffer batches, AppendOrigin origin) {

@@ -50,6 +50,8 @@ public final class Partitions implements ImageSubscriber {
     private final Executor diskPool;
     private final Map<String, PartitionListener> listeners = new HashMap<>();
     private final Map<Uuid, Partition[]> byTopic = new ConcurrentHashMap<>();
+    private final Map<Uuid, Traffic> trafficByTopic = new ConcurrentHashMap<>();
+    private final Traffic traffic = new Traffic(null);
     private final LogCleaner cleaner;
     private final LogDirMoves moves;
     private final PartitionOpener opener;
@@ -175,6 +177,16 @@ public final class Partitions implements ImageSubscriber {
             }
         }
         return all;
+    }
+
+    /** Returns the traffic of all topics but the internal ones, also of those that were deleted. */
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /** Returns null for an unknown topic, and for one of which this broker has had no replica. */
+    public @Nullable Traffic trafficOf(@Nullable TopicImage topic) {
+        return topic == null ? null : trafficByTopic.get(topic.id());
     }
 
     /** Returns the log directory of a partition by its path; null if it has none yet. */
@@ -355,6 +367,7 @@ public final class Partitions implements ImageSubscriber {
                 listeners.getOrDefault(topic.name(), PartitionListener.NONE),
                 image,
                 config,
+                trafficByTopic.computeIfAbsent(topic.id(), key -> new Traffic(topic.isInternal() ? null : traffic)),
                 opener.events(config));
     }
 
@@ -375,6 +388,7 @@ public final class Partitions implements ImageSubscriber {
     }
 
     private void delete(Uuid topicId, Countdown countdown) {
+        trafficByTopic.remove(topicId);
         Partition[] partitions = byTopic.remove(topicId);
         if (partitions == null) {
             return;

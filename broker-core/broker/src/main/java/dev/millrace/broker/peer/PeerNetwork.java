@@ -34,6 +34,11 @@ public interface PeerNetwork {
                         response -> callback.answer(new Fetched(response.data(), () -> {})), callback::fail));
     }
 
+    /** Returns a port whose requests and responses are counted. A network without a wire counts nothing. */
+    default PeerNetwork countedIn(PeerTraffic traffic) {
+        return this;
+    }
+
     /** @param release must run once, after the last use of the records */
     record Fetched(FetchResponseData response, Runnable release) {}
 }

@@ -44,25 +44,26 @@ final class TestPartition implements PartitionListener {
     private TestPartition(List<Integer> isr, Map<String, String> configs, SimulatedDisk disk) {
         this.disk = disk;
         this.configs = new HashMap<>(configs);
-        partition = new Partition(ID, 1, loop, diskPool, this, image(0, isr), config(), new StorageListener() {
-            @Override
-            public void onFailure(Partition failed, PartitionLog log, Exception cause) {
-                failedLogs.add(log);
-            }
+        partition = new Partition(
+                ID, 1, loop, diskPool, this, image(0, isr), config(), new Traffic(null), new StorageListener() {
+                    @Override
+                    public void onFailure(Partition failed, PartitionLog log, Exception cause) {
+                        failedLogs.add(log);
+                    }
 
-            @Override
-            public void onLog(Partition opened, @Nullable PartitionLog log) {}
+                    @Override
+                    public void onLog(Partition opened, @Nullable PartitionLog log) {}
 
-            @Override
-            public void onFull(Partition full, Exception cause) {
-                space.add("full");
-            }
+                    @Override
+                    public void onFull(Partition full, Exception cause) {
+                        space.add("full");
+                    }
 
-            @Override
-            public void onSpace(Partition full) {
-                space.add("available");
-            }
-        });
+                    @Override
+                    public void onSpace(Partition full) {
+                        space.add("available");
+                    }
+                });
     }
 
     static TestPartition alone() throws IOException {

@@ -1,5 +1,6 @@
 package dev.millrace.server.assembly;
 
+import dev.millrace.broker.Broker;
 import dev.millrace.connect.rest.ExtensionComponents;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -35,7 +36,7 @@ final class ConsoleService implements AutoCloseable {
         this.broker = broker;
         this.connect = connect;
         this.routes = new ConsoleRoutes(ConsoleAccess.of(settings));
-        this.lastHour = new Recorder(connect::running);
+        this.lastHour = new Recorder(() -> broker.running().flatMap(Broker::totals), connect::running);
     }
 
     List<Route> routes() {

@@ -15,6 +15,7 @@ final class NodeMetrics {
     static MetricsPage page(BrokerService broker, ConnectService connect) {
         var page = new MetricsPage();
         broker.running().ifPresent(running -> {
+            page.addStreamed(running::reportMetrics);
             page.addStreamed(new IdleSeries()::report);
             page.addStreamed(DiskSeries::report);
         });

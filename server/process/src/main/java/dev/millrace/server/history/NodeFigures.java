@@ -1,16 +1,24 @@
 package dev.millrace.server.history;
 
+import dev.millrace.broker.metrics.Totals;
 import dev.millrace.server.ProcFile;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Measures the process. Turns its counts into rates since the previous call. One thread. */
+/** Measures the process and its broker. Turns their counts into rates since the previous call. One thread. */
 final class NodeFigures {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
+    private final Supplier<Optional<Totals>> broker;
     private Map<String, Double> countsBefore = Map.of();
     private long nanosBefore;
+
+    NodeFigures(Supplier<Optional<Totals>> broker) {
+        this.broker = broker;
+    }
 
     /** The first call returns no rates. */
     Map<String, Double> measure(long nowNanos) {
@@ -38,6 +46,13 @@ final class NodeFigures {
                 .info()
                 .totalCpuDuration()
                 .ifPresent(cpu -> counts.put("cpu", cpu.toNanos() / NANOS_PER_SECOND));
+        broker.get().ifPresent(totals -> {
+            counts.put("recordsIn", (double) totals.recordsIn());
+            counts.put("recordsOut", (double) totals.recordsOut());
+            counts.put("bytesIn", (double) totals.bytesIn());
+            counts.put("bytesOut", (double) totals.bytesOut());
+            counts.put("requests", (double) totals.requests());
+        });
         return counts;
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.server.history;
 
+import dev.millrace.broker.metrics.Totals;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.server.history.Timeline.Samples;
 import java.util.Map;
@@ -24,10 +25,12 @@ public final class Recorder implements AutoCloseable {
     private final Timeline node = new Timeline(SAMPLES, 1);
     private final Timeline connectors = new Timeline(SAMPLES, CONNECTORS_MAX);
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final Supplier<Optional<Totals>> broker;
     private final Supplier<Optional<ConnectWorker>> worker;
 
     /** @param worker returns the worker if it runs, and does not start it */
-    public Recorder(Supplier<Optional<ConnectWorker>> worker) {
+    public Recorder(Supplier<Optional<Totals>> broker, Supplier<Optional<ConnectWorker>> worker) {
+        this.broker = broker;
         this.worker = worker;
     }
 
@@ -38,7 +41,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     private void run() {
-        var figures = new NodeFigures();
+        var figures = new NodeFigures(broker);
         try {
             do {
                 sample(figures);

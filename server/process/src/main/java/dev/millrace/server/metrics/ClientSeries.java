@@ -1,6 +1,8 @@
 package dev.millrace.server.metrics;
 
-import dev.millrace.server.metrics.MetricSink.Family;
+import dev.millrace.broker.metrics.MetricSink;
+
+import dev.millrace.broker.metrics.MetricSink.Family;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.TreeMap;

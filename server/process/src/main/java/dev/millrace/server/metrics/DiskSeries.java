@@ -1,5 +1,6 @@
 package dev.millrace.server.metrics;
 
+import dev.millrace.broker.metrics.MetricSink;
 import dev.millrace.server.ProcFile;
 
 /** Reports the bytes that the process has moved from and to its disks, on Linux. */

@@ -1,5 +1,6 @@
 package dev.millrace.server.metrics;
 
+import dev.millrace.broker.metrics.MetricSink;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;

@@ -1,5 +1,6 @@
 package dev.millrace.server.metrics;
 
+import dev.millrace.broker.metrics.MetricSink;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;

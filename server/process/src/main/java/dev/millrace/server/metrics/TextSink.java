@@ -1,5 +1,6 @@
 package dev.millrace.server.metrics;
 
+import dev.millrace.broker.metrics.MetricSink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -1,6 +1,7 @@
 package dev.millrace.server.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.ServerConfig;
@@ -13,8 +14,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,17 +56,59 @@ class NodeMetricsTest {
     }
 
     @Test
+    void a_standalone_node_counts_a_topic_and_a_group_until_their_deletion_and_starts_no_worker() throws Exception {
+        try (MillraceServer server = start(Map.of());
+                Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrapServers()));
+                var producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", server.bootstrapServers()),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            admin.createTopics(
+                            List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("max.message.bytes", "1000"))))
+                    .all()
+                    .get();
+            for (int i = 0; i < 5; i++) {
+                producer.send(new ProducerRecord<>("orders", "order")).get();
+            }
+            assertThatThrownBy(producer.send(new ProducerRecord<>("orders", "x".repeat(2000)))::get)
+                    .hasMessageContaining("RecordTooLarge");
+            admin.alterConsumerGroupOffsets(
+                            "the \"billing\"", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(2)))
+                    .all()
+                    .get();
+
+            assertThat(get(server, "/metrics").body().lines())
+                    .contains(
+                            "kafka_server_brokertopicmetrics_messagesin_total{topic=\"orders\"} 5",
+                            "kafka_server_brokertopicmetrics_totalproducerequests_total{topic=\"orders\"} 6",
+                            "kafka_server_brokertopicmetrics_failedproducerequests_total{topic=\"orders\"} 1",
+                            "kafka_topic_partition_current_offset{topic=\"orders\",partition=\"0\"} 5",
+                            "kafka_consumergroup_lag{consumergroup=\"the \\\"billing\\\"\",topic=\"orders\",partition=\"0\"} 3",
+                            "millrace_requests_total{listener=\"PLAINTEXT\",api=\"Produce\"} 6",
+                            "millrace_request_errors_total{listener=\"PLAINTEXT\",api=\"Produce\",error=\"MESSAGE_TOO_LARGE\"} 1",
+                            "kafka_controller_kafkacontroller_activecontrollercount 1");
+            assertThat(get(server, "/console/api/history").body()).contains("\"timesMs\":[", "\"heapBytes\":[");
+            assertThat(admin.listTopics().names().get()).containsExactly("orders");
+
+            admin.deleteConsumerGroups(List.of("the \"billing\"")).all().get();
+            admin.deleteTopics(List.of("orders")).all().get();
+            await().untilAsserted(
+                            () -> assertThat(get(server, "/metrics").body()).doesNotContain("orders", "billing"));
+        }
+    }
+
+    @Test
     void a_broker_serves_metrics_and_the_console_and_so_does_a_registry() throws Exception {
         try (MillraceServer broker = start(Map.of("process.roles", "broker,controller"));
                 MillraceServer registry =
                         start(Map.of("process.roles", "schemas", "bootstrap.servers", broker.bootstrapServers()))) {
-            assertThat(get(broker, "/metrics").body()).contains("\nkafka_network_");
+            assertThat(get(broker, "/metrics").body()).contains("\nkafka_brokers 1\n");
             assertThat(get(broker, "/console/").statusCode()).isEqualTo(200);
             assertThat(get(broker, "/subjects").body()).contains("404", "add connect to process.roles");
             assertThat(broker.schemaRegistryUrl()).isEmpty();
             assertThat(get(registry, "/metrics").body())
                     .contains("\njvm_threads_current ")
-                    .doesNotContain("kafka_network_");
+                    .doesNotContain("kafka_brokers");
         }
     }
 
@@ -110,7 +160,7 @@ class NodeMetricsTest {
                         "service_load"));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", server.bootstrapServers()))) {
             assertThat(get(server, "/metrics").statusCode()).isEqualTo(401);
-            assertThat(get(server, "/metrics", "Token", "any").body()).contains("\nkafka_network_");
+            assertThat(get(server, "/metrics", "Token", "any").body()).contains("\nkafka_brokers 1\n");
             assertThat(admin.listTopics().names().get()).isEmpty();
         }
     }

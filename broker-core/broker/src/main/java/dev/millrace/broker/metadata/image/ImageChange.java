@@ -17,4 +17,27 @@ public record ImageChange(
         ClusterImage after,
         Set<Uuid> changedTopics,
         boolean brokersChanged,
-        boolean brokerConfigsChanged) {}
+        boolean brokerConfigsChanged) {
+
+    /** Counts the partitions that have got a leader which may lack committed records (KIP-704). */
+    public int uncleanElections() {
+        int count = 0;
+        for (Uuid id : changedTopics) {
+            TopicImage was = before.topic(id);
+            TopicImage topic = after.topic(id);
+            if (was == null || topic == null) {
+                continue;
+            }
+            for (PartitionImage partition : topic.partitions()) {
+                PartitionImage former = was.partition(partition.partition());
+                if (former != null
+                        && partition.recovery().recovering()
+                        && partition.leader() != PartitionImage.NO_LEADER
+                        && !former.isr().contains(partition.leader())) {
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+}

@@ -43,6 +43,10 @@ public record PartitionImage(
         this(partition, leader, leaderEpoch, partitionEpoch, replicas, isr, List.of(), Recovery.NONE);
     }
 
+    public boolean isUnderReplicated() {
+        return isr.size() < replicas.size();
+    }
+
     /** Returns the log directory that the controller has on record for a replica; null if there is none. */
     public @Nullable Uuid directoryOf(int replica) {
         int index = replicas.indexOf(replica);

@@ -7,6 +7,7 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.FetchedRecords;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.PendingFetch;
+import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
@@ -132,6 +133,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                 callback.answer(fetch.throttled().setThrottleTimeMs(throttleTimeMs));
                 return;
             }
+            attempt.count();
             fetch.finish(attempt.response);
             callback.answer(attempt.response);
         }
@@ -178,6 +180,25 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
 
             void release() {
                 found.forEach(FetchedRecords::release);
+            }
+
+            /** Call before the session removes the unchanged partitions. */
+            void count() {
+                for (int i = 0; i < wanted.size(); i++) {
+                    FetchRequestData.FetchTopic topic = wanted.get(i);
+                    Traffic traffic = context.partitions()
+                            .trafficOf(
+                                    topic.topicId().equals(Uuid.ZERO_UUID)
+                                            ? image.topic(topic.topic())
+                                            : image.topic(topic.topicId()));
+                    if (traffic != null) {
+                        FetchTraffic.count(
+                                traffic,
+                                topic.partitions(),
+                                response.responses().get(i).partitions(),
+                                reader instanceof ConsumerReader);
+                    }
+                }
             }
 
             private void read(FetchRequestData.FetchTopic topic) {

@@ -11,6 +11,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
@@ -110,12 +111,17 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
                         new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
                 response.responses().add(answer);
                 TopicImage knownTopic = knownTopic(topic);
+                count(
+                        knownTopic,
+                        Traffic.Count.PRODUCE_REQUESTS,
+                        topic.partitionData().size());
                 for (ProduceRequestData.PartitionProduceData data : topic.partitionData()) {
                     PartitionProduceResponse partition = new PartitionProduceResponse().setIndex(data.index());
                     answer.partitionResponses().add(partition);
                     try {
                         prepare(topic, knownTopic, data, partition);
                     } catch (ApiException e) {
+                        count(knownTopic, Traffic.Count.FAILED_PRODUCE_REQUESTS, 1);
                         refuse(partition, e);
                     }
                 }
@@ -157,6 +163,13 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
         private static ApiException notVerified(Errors outcome) {
             return new NotEnoughReplicasException("Unable to verify the partition has been added to the transaction."
                     + " Underlying error: " + outcome);
+        }
+
+        private void count(@Nullable TopicImage topic, Traffic.Count count, int partitions) {
+            Traffic traffic = context.partitions().trafficOf(topic);
+            if (traffic != null) {
+                traffic.add(count, partitions);
+            }
         }
 
         private @Nullable TopicImage knownTopic(ProduceRequestData.TopicProduceData topic) {
@@ -315,6 +328,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
 
         @Override
         public void refuse(ApiException error) {
+            partition.traffic().add(Traffic.Count.FAILED_PRODUCE_REQUESTS, 1);
             produce.refuse(answer, error);
             if (partitionImage != null) {
                 synchronized (produce) {

@@ -40,6 +40,17 @@ class ClusterImageTest {
     }
 
     @Test
+    void counts_an_unclean_election_once() {
+        var recovering = new PartitionImage.Recovery(List.of(), List.of(), true);
+        var elected = new MetadataEvent.PartitionChanged(
+                id(1), new PartitionImage(0, 2, 1, 1, List.of(1, 2), List.of(2), List.of(), recovering));
+        apply(created("orders", id(1)), added(id(1), 0));
+
+        assertThat(apply(elected).uncleanElections()).isEqualTo(1);
+        assertThat(apply(added(id(1), 1)).uncleanElections()).isZero();
+    }
+
+    @Test
     void is_immutable() {
         apply(created("orders", id(1)), added(id(1), 0));
         ClusterImage before = image;

@@ -24,6 +24,9 @@ public interface Group {
     /** Returns the protocol type for ListGroups; empty for a group that never had a member. */
     String listedProtocolType();
 
+    /** Returns the number of members. */
+    int size();
+
     /** Returns whether the group has no members. */
     boolean isEmpty();
 

@@ -2,6 +2,7 @@ package dev.millrace.broker.metadata.quorum.kraft;
 
 import dev.millrace.broker.config.QuorumSettings;
 import dev.millrace.broker.metadata.quorum.MetadataDirectory;
+import dev.millrace.broker.peer.PeerTraffic;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.InetSocketAddress;
@@ -16,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
@@ -56,6 +59,8 @@ public final class RaftNode {
     private final LoopTime time;
     private final RaftDriver driver;
     private final QuorumLog log;
+    private final Metrics metrics;
+    private final PeerTraffic traffic = new PeerTraffic();
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final Set<String> strangers = ConcurrentHashMap.newKeySet();
 
@@ -70,6 +75,7 @@ public final class RaftNode {
         this.member = member;
         this.listener = new ListenerName(settings.listener());
         this.time = new LoopTime(environment.loop());
+        this.metrics = new Metrics(time);
         this.driver = new RaftDriver(environment.loop(), cause -> fail("the metadata log has failed", cause));
         this.log = new QuorumLog(environment.disk(), time::milliseconds);
         try {
@@ -78,7 +84,7 @@ public final class RaftNode {
                     staticVoters.stream().collect(Collectors.toMap(Node::id, RaftNode::address)),
                     new ReachableLeaderStore(
                             new ElectionFile(environment.disk(), MetadataDirectory.NAME), this::isReachable),
-                    new Metrics(time),
+                    metrics,
                     ignoresStaticVoters -> {});
         } catch (RuntimeException e) {
             Utils.closeQuietly(log, "the metadata log");
@@ -99,7 +105,11 @@ public final class RaftNode {
             OptionalInt.of(member.nodeId()),
             member.directoryId(),
             MetadataRecordSerde.INSTANCE,
-            new RaftChannel(environment.network(), listener, config.requestTimeoutMs(), this::onOtherCluster),
+            new RaftChannel(
+                    environment.network().countedIn(traffic),
+                    listener,
+                    config.requestTimeoutMs(),
+                    this::onOtherCluster),
             driver,
             log,
             new SmallBuffers(),
@@ -155,6 +165,16 @@ public final class RaftNode {
 
     public Time time() {
         return time;
+    }
+
+    /** Returns the metrics of kafka-raft. */
+    public Map<MetricName, ? extends Metric> metrics() {
+        return metrics.metrics();
+    }
+
+    /** Returns the counts of this node's requests to the quorum. */
+    public PeerTraffic traffic() {
+        return traffic;
     }
 
     public RaftMember member() {

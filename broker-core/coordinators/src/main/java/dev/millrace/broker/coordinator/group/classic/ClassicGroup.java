@@ -235,6 +235,7 @@ public final class ClassicGroup implements Group {
         return memberTable.members();
     }
 
+    @Override
     public int size() {
         return memberTable.size();
     }

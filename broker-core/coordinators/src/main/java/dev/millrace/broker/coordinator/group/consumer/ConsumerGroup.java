@@ -230,7 +230,8 @@ final class ConsumerGroup implements ClassicMemberHost {
         return members.values();
     }
 
-    int size() {
+    @Override
+    public int size() {
         return members.size();
     }
 

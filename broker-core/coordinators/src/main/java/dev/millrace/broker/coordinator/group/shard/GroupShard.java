@@ -35,6 +35,7 @@ public final class GroupShard implements Shard<GroupCommand, GroupEvent> {
     private final OffsetRules offsets;
     private final ListGroupsRules list;
     private final DeleteGroupsRules delete;
+    private final ReadPositionsRules positions;
 
     /** @param topics read by decisions, never by events */
     public GroupShard(GroupConfig config, ClusterTopics topics) {
@@ -45,6 +46,7 @@ public final class GroupShard implements Shard<GroupCommand, GroupEvent> {
         offsets = new OffsetRules(groups, config);
         list = new ListGroupsRules(groups);
         delete = new DeleteGroupsRules(groups);
+        positions = new ReadPositionsRules(groups);
     }
 
     @Override
@@ -59,6 +61,8 @@ public final class GroupShard implements Shard<GroupCommand, GroupEvent> {
             return list.decide(request);
         } else if (command instanceof DeleteGroups request) {
             return delete.decide(request);
+        } else if (command instanceof ReadPositions request) {
+            return positions.decide(request);
         }
         throw new IllegalArgumentException("no rule for " + command);
     }

@@ -1,4 +1,4 @@
-package dev.millrace.server.metrics;
+package dev.millrace.broker.metrics;
 
 /** Port for the series of a scrape. All series of a family are added before the next family begins. */
 public interface MetricSink {
