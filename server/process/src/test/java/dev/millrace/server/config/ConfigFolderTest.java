@@ -26,8 +26,9 @@ class ConfigFolderTest {
     Path folder;
 
     static Stream<Path> files() throws IOException {
-        // The module pipeline tests its schema.
-        return Files.walk(CONFIG).filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"));
+        // The module pipeline tests its schema, and MonitoringTest the files for Prometheus and Grafana.
+        return Files.walk(CONFIG).filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"))
+                .filter(file -> !file.getParent().endsWith("monitoring"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,86 @@
+# Alerts for the scrape jobs whose names start with "millrace".
+groups:
+  - name: millrace-cluster
+    rules:
+      - alert: MillraceNodeDown
+        expr: up{job=~"millrace.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: Check the process and its log.
+
+      - alert: MillraceNoActiveController
+        expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount{job=~"millrace.*"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has no active controller"
+          description: Start a majority of the controllers. Until then, no partition gets a new leader.
+
+      - alert: MillraceOfflinePartitions
+        expr: max by (job) (kafka_controller_kafkacontroller_offlinepartitionscount{job=~"millrace.*"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} partitions without a leader"
+          description: They can't be read or written. Start the brokers that have their replicas.
+
+      - alert: MillracePartitionsBelowMinIsr
+        expr: sum by (job) (kafka_cluster_partition_underminisr{job=~"millrace.*"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} partitions below min.insync.replicas"
+          description: They refuse writes with acks=all. "millrace cluster status" shows the missing brokers.
+
+      - alert: MillraceUnderReplicatedPartitions
+        expr: sum by (job) (kafka_server_replicamanager_underreplicatedpartitions{job=~"millrace.*"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} partitions with a replica out of sync"
+          description: A broker is down or slow. "millrace cluster status" shows it.
+
+      - alert: MillraceDiskAlmostFull
+        expr: millrace_log_dir_usable_bytes{job=~"millrace.*"} / millrace_log_dir_size_bytes < 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} free"
+          description: A full disk stops writes. Add space, or shorten the retention of large topics.
+
+  - name: millrace-pipelines
+    rules:
+      - alert: MillraceTaskFailed
+        expr: sum by (job, connector) (kafka_connect_worker_connector_failed_task_count{job=~"millrace.*"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.connector }} has {{ $value }} failed tasks"
+          description: '"millrace describe {{ $labels.connector }}" shows the cause.'
+
+      - alert: MillraceConnectorFailed
+        expr: kafka_connect_connector_status{job=~"millrace.*", status="failed"}
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.connector }} has failed"
+          description: '"millrace describe {{ $labels.connector }}" shows the cause.'
+
+      - alert: MillraceRecordsFailing
+        expr: sum by (job, connector) (increase(kafka_connect_task_error_total_record_failures{job=~"millrace.*"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.connector }} has failed on records in the last 10 minutes"
+          description: '"millrace describe {{ $labels.connector }}" shows the last error.'
+
+      - alert: MillraceLagGrowing
+        expr: |
+          sum by (job, consumergroup) (kafka_consumergroup_lag_sum{job=~"millrace.*"}) > 10000
+          and sum by (job, consumergroup) (kafka_consumergroup_lag_sum) > sum by (job, consumergroup) (kafka_consumergroup_lag_sum offset 5m)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.consumergroup }} is {{ $value | humanize }} records behind, and falls further behind"
+          description: Its consumers are stopped or too slow.
