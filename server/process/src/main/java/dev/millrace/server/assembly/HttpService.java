@@ -72,15 +72,19 @@ class HttpService {
 
     void bind(@Observes @Priority(Starting.HTTP_BINDS) Starting starting) {
         HttpListener listener = HttpListener.parse(listeners);
+        if (settings.has(Role.SCHEMAS)) {
+            bindWithRegistry(listener);
+        } else {
+            bindIfFree(listener);
+        }
+    }
+
+    private List<Route> commonRoutes() {
         List<Route> routes = new ArrayList<>(List.of(metrics.route()));
         if (hasConsole()) {
             routes.addAll(console.routes());
         }
-        if (settings.has(Role.SCHEMAS)) {
-            bindWithRegistry(listener, routes);
-        } else {
-            bindIfFree(listener, routes);
-        }
+        return routes;
     }
 
     /** A controller alone knows no address for clients. */
@@ -92,7 +96,7 @@ class HttpService {
      * A broker or controller does its work without HTTP. Its settings may be a copy of another node's, so it leaves the default
      * port to a worker, and starts also when its address is in use.
      */
-    private void bindIfFree(HttpListener listener, List<Route> routes) {
+    private void bindIfFree(HttpListener listener) {
         if (listener.port() == HttpListener.WORKER_PORT) {
             LOG.info(
                     "This node serves no HTTP: for /metrics, set {} to another port than {}",
@@ -100,6 +104,7 @@ class HttpService {
                     HttpListener.WORKER_PORT);
             return;
         }
+        List<Route> routes = commonRoutes();
         routes.add(Route.withoutRegistry());
         try {
             servers.add(HttpServer.bind(listener, AllowedHosts.of(settings, listener), routes));
@@ -108,7 +113,8 @@ class HttpService {
         }
     }
 
-    private void bindWithRegistry(HttpListener listener, List<Route> routes) {
+    private void bindWithRegistry(HttpListener listener) {
+        List<Route> routes = commonRoutes();
         registry = new RegistryRoutes(schemas, this::registryClientSettings);
         if (settings.has(Role.CONNECT)) {
             rest = new RestRoutes();

@@ -11,15 +11,15 @@ final class NodeMetrics {
 
     private NodeMetrics() {}
 
-    /** A collector gets the worker through {@link ConnectService#running}, so that a scrape starts none. */
+    /** A part gets the worker through {@link ConnectService#running}, so that a scrape starts none. */
     static MetricsPage page(BrokerService broker, ConnectService connect) {
         var page = new MetricsPage();
         broker.running().ifPresent(running -> {
-            page.addStreamed(running::reportMetrics);
-            page.addStreamed(new IdleSeries()::report);
-            page.addStreamed(DiskSeries::report);
+            page.add(running::reportMetrics);
+            page.add(new IdleSeries()::report);
+            page.add(DiskSeries::report);
         });
-        page.addStreamed(sink -> connect.running().ifPresent(worker -> {
+        page.add(sink -> connect.running().ifPresent(worker -> {
             WorkerSeries.report(worker.metrics(), sink);
             ClientSeries.report(sink);
         }));

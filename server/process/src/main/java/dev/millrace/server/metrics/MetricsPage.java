@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class MetricsPage {
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final List<Consumer<MetricSink>> streamed = new CopyOnWriteArrayList<>();
+    private final List<Consumer<MetricSink>> parts = new CopyOnWriteArrayList<>();
 
     public MetricsPage() {
         JvmMemoryMetrics.builder().register(registry);
@@ -36,14 +36,9 @@ public final class MetricsPage {
         ProcessMetrics.builder().register(registry);
     }
 
-    /** Adds a collector, which each scrape calls. Scrapes may overlap. */
-    public void add(MultiCollector collector) {
-        registry.register(collector);
-    }
-
-    /** Adds series that may be too many to hold in memory. */
-    public void addStreamed(Consumer<MetricSink> series) {
-        streamed.add(series);
+    /** Adds a part, which each scrape calls. Scrapes may overlap. */
+    public void add(Consumer<MetricSink> part) {
+        parts.add(part);
     }
 
     /** Writes the present values. The stream stays open. */
@@ -51,7 +46,7 @@ public final class MetricsPage {
         PrometheusTextFormatWriter.create().write(out, registry.scrape());
         var sink = new TextSink(new OutputStreamWriter(out, StandardCharsets.UTF_8));
         try {
-            streamed.forEach(series -> series.accept(sink));
+            parts.forEach(part -> part.accept(sink));
             sink.flush();
         } catch (UncheckedIOException e) {
             throw e.getCause();

@@ -21,20 +21,15 @@ class MetricsPageTest {
     }
 
     @Test
-    void has_the_series_of_the_jvm_and_of_its_collectors() throws IOException {
-        page.add(() -> MetricSnapshots.of(GaugeSnapshot.builder()
-                .name("answer")
-                .dataPoint(GaugeDataPointSnapshot.builder().value(42).build())
-                .build()));
-
+    void has_the_series_of_the_jvm() throws IOException {
         assertThat(scrape())
                 .contains("\njvm_memory_used_bytes{area=\"heap\"} ", "\njvm_gc_collection_seconds_count{")
-                .contains("\njvm_threads_current ", "\nprocess_cpu_seconds_total ", "\nanswer 42.0\n");
+                .contains("\njvm_threads_current ", "\nprocess_cpu_seconds_total ");
     }
 
     @Test
     void escapes_label_values_and_keeps_the_digits_of_an_offset() throws IOException {
-        page.addStreamed(
+        page.add(
                 sink -> sink.gauge("offset", "An offset.", "group", "topic").add(123_456_789_012L, "a\"b\\c\nü", "t"));
 
         assertThat(scrape()).endsWith("""
@@ -46,7 +41,7 @@ class MetricsPageTest {
 
     @Test
     void accumulates_the_buckets_of_a_histogram() throws IOException {
-        page.addStreamed(sink -> sink.histogram("wait", "Waits.", new double[] {0.00025, 10}, "api")
+        page.add(sink -> sink.histogram("wait", "Waits.", new double[] {0.00025, 10}, "api")
                 .add(new long[] {1, 2, 4}, 99.5, "Fetch"));
 
         assertThat(scrape()).endsWith("""
@@ -62,7 +57,7 @@ class MetricsPageTest {
     @Test
     void sends_series_before_the_last_one_is_known() throws IOException {
         var out = new ByteArrayOutputStream();
-        page.addStreamed(sink -> {
+        page.add(sink -> {
             var family = sink.counter("many_total", "Many.", "number");
             for (int i = 0; i < 2_000; i++) {
                 family.add(1, Integer.toString(i));
