@@ -3,12 +3,12 @@ package dev.millrace.broker.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
 class ResponseErrorsTest {
@@ -41,15 +41,18 @@ class ResponseErrorsTest {
         var partition = new OffsetCommitResponseData.OffsetCommitResponsePartition().setErrorCode((short) 25);
         var topic = new OffsetCommitResponseData.OffsetCommitResponseTopic().setPartitions(List.of(partition));
 
-        assertThat(ResponseErrors.first(new OffsetCommitResponseData().setTopics(List.of(topic)))).isEqualTo((short) 25);
+        assertThat(ResponseErrors.first(new OffsetCommitResponseData().setTopics(List.of(topic))))
+                .isEqualTo((short) 25);
     }
 
     @Test
     void reads_the_response_of_every_api() {
         for (ApiKeys api : ApiKeys.values()) {
             if (api.hasValidVersion()) {
-assertThat(ResponseErrors.first(api.messageType.newResponse())).as(api.name).isZero();
-}
+                assertThat(ResponseErrors.first(api.messageType.newResponse()))
+                        .as(api.name)
+                        .isZero();
+            }
         }
     }
 }

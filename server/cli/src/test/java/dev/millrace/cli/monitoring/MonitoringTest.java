@@ -1,51 +1,51 @@
 package dev.millrace.cli.monitoring;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.List;
-import java.util.Map;
-import dev.millrace.cli.main.Millrace;
-import dev.millrace.server.assembly.MillraceServer;
-import org.apache.kafka.clients.admin.NewTopic;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.io.PrintWriter;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.Properties;
-import dev.millrace.server.config.ServerConfig;
-import java.util.stream.Stream;
-import org.apache.kafka.common.serialization.StringSerializer;
-import java.io.StringWriter;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.command.CountingSource;
 import dev.millrace.cli.command.DeployedSink;
+import dev.millrace.cli.main.Millrace;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.ServerConfig;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.testing.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 import org.junit.jupiter.api.AfterAll;
-import java.util.regex.MatchResult;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus scrapes three nodes with the shipped config. The first node is also the controller and the worker. */
 @Tag("long")
@@ -58,7 +58,8 @@ class MonitoringTest {
     /** Their hashes select each partition of the offsets topic, so each node coordinates one of them. */
     private static final List<String> GROUPS = List.of("group-0", "group-1", "group-2");
 
-    private static final String PIPELINE = """
+    private static final String PIPELINE =
+            """
             name: shop
             topics: {rows: {partitions: 1}, copies: {partitions: 1}}
             connectors:
@@ -83,7 +84,9 @@ class MonitoringTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        List<String> targets = Stream.generate(() -> "127.0.0.1:" + FreePorts.next()).limit(NODES).toList();
+        List<String> targets = Stream.generate(() -> "127.0.0.1:" + FreePorts.next())
+                .limit(NODES)
+                .toList();
         prometheus = new Prometheus(folder, targets);
         String controller = "127.0.0.1:" + FreePorts.next();
         for (int id = 1; id <= NODES; id++) {
@@ -99,12 +102,18 @@ class MonitoringTest {
 
     private static MillraceServer startNode(int id, String controller, String http, Path folder) {
         Map<String, String> own = Map.of(
-                "node.id", Integer.toString(id),
-                "process.roles", id == 1 ? "broker,controller,connect" : "broker",
-                "listeners", "PLAINTEXT://127.0.0.1:0" + (id == 1 ? ",CONTROLLER://" + controller : ""),
-                "controller.quorum.auto.join.enable", Boolean.toString(id == 1),
-                "http.listeners", "http://" + http,
-                "log.dirs", folder.resolve("node-" + id).toString());
+                "node.id",
+                Integer.toString(id),
+                "process.roles",
+                id == 1 ? "broker,controller,connect" : "broker",
+                "listeners",
+                "PLAINTEXT://127.0.0.1:0" + (id == 1 ? ",CONTROLLER://" + controller : ""),
+                "controller.quorum.auto.join.enable",
+                Boolean.toString(id == 1),
+                "http.listeners",
+                "http://" + http,
+                "log.dirs",
+                folder.resolve("node-" + id).toString());
         Map<String, String> common = Map.of(
                 "controller.quorum.bootstrap.servers", controller,
                 "broker.heartbeat.interval.ms", "100",
@@ -134,7 +143,8 @@ class MonitoringTest {
             for (String group : GROUPS) {
                 admin.alterConsumerGroupOffsets(group, offsets).all().get();
             }
-            assertThatThrownBy(admin.deleteTopics(List.of("missing")).all()::get).hasMessageContaining("UnknownTopic");
+            assertThatThrownBy(admin.deleteTopics(List.of("missing")).all()::get)
+                    .hasMessageContaining("UnknownTopic");
         }
     }
 
@@ -145,18 +155,21 @@ class MonitoringTest {
     }
 
     private static void awaitValue(String query, double expected) {
-        await().pollDelay(Duration.ZERO).ignoreExceptions()
-                .untilAsserted(() -> assertThat(prometheus.query(query)).as(query).containsExactly(expected));
+        await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(prometheus.query(query))
+                .as(query)
+                .containsExactly(expected));
     }
 
     private static void awaitData(String query) {
-        await().pollDelay(Duration.ZERO).ignoreExceptions()
-                .untilAsserted(() -> assertThat(prometheus.query(query)).as(query).isNotEmpty());
+        await().pollDelay(Duration.ZERO).ignoreExceptions().untilAsserted(() -> assertThat(prometheus.query(query))
+                .as(query)
+                .isNotEmpty());
     }
 
     @Test
     void every_query_of_the_dashboard_returns_data() throws IOException {
-        JsonNode dashboard = new ObjectMapper().readTree(Prometheus.CONFIG.resolve("dashboard.json").toFile());
+        JsonNode dashboard = new ObjectMapper()
+                .readTree(Prometheus.CONFIG.resolve("dashboard.json").toFile());
         List<String> variables = dashboard.get("templating").findValuesAsText("query").stream()
                 .filter(query -> query.startsWith("label_values"))
                 .map(query -> query.replaceFirst("label_values\\((.*), \\w+\\)", "$1"))
@@ -165,7 +178,10 @@ class MonitoringTest {
         assertThat(variables).isNotEmpty();
         assertThat(dashboard.findValuesAsText("expr")).isNotEmpty();
         Stream.concat(variables.stream(), dashboard.findValuesAsText("expr").stream())
-                .map(query -> query.replace("$job", "millrace").replace("$node", ".*").replace("$topic", ".*").replace("$__rate_interval", "1m"))
+                .map(query -> query.replace("$job", "millrace")
+                        .replace("$node", ".*")
+                        .replace("$topic", ".*")
+                        .replace("$__rate_interval", "1m"))
                 .forEach(MonitoringTest::awaitData);
     }
 
@@ -198,7 +214,9 @@ class MonitoringTest {
 
         awaitValue("count(kafka_server_replicamanager_leadercount{" + cluster + "})", NODES);
         awaitValue("sum(kafka_controller_kafkacontroller_activecontrollercount{" + cluster + "})", 1);
-        awaitValue("sum(kafka_server_brokertopicmetrics_messagesin_total{topic=\"orders\", " + cluster + "})", NODES * RECORDS_PER_PARTITION);
+        awaitValue(
+                "sum(kafka_server_brokertopicmetrics_messagesin_total{topic=\"orders\", " + cluster + "})",
+                NODES * RECORDS_PER_PARTITION);
         awaitValue("count(kafka_log_log_size{topic=\"orders\", " + cluster + "} > 0)", NODES * NODES);
         awaitValue("count(kafka_server_raftmetrics_current_leader{" + cluster + "} == 1)", NODES);
         awaitValue("sum(kafka_server_raftmetrics_current_state{current_state=\"observer\"})", NODES - 1);
@@ -209,7 +227,8 @@ class MonitoringTest {
     void replication_does_not_count_as_bytes_out() {
         awaitValue("count(kafka_server_brokertopicmetrics_totalfetchrequests_total{topic=\"orders\"} > 0)", NODES);
         awaitValue("sum(kafka_server_brokertopicmetrics_bytesout_total{topic=\"orders\"})", 0);
-        awaitData("sum(kafka_server_brokertopicmetrics_bytesout_total{topic=\"rows\"}) >= sum(kafka_server_brokertopicmetrics_bytesin_total{topic=\"rows\"}) > 0");
+        awaitData(
+                "sum(kafka_server_brokertopicmetrics_bytesout_total{topic=\"rows\"}) >= sum(kafka_server_brokertopicmetrics_bytesin_total{topic=\"rows\"}) > 0");
     }
 
     @Test

@@ -1,10 +1,7 @@
 package dev.millrace.cli.monitoring;
 
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.List;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.testing.ChildProcess;
@@ -13,6 +10,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A Prometheus server with the shipped config and alerts, but other targets and a short interval. */
 final class Prometheus implements AutoCloseable {
@@ -40,7 +41,8 @@ final class Prometheus implements AutoCloseable {
     /** Returns the present values of the query's series. */
     List<Double> query(String query) throws IOException {
         List<Double> values = new ArrayList<>();
-        for (JsonNode series : get("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)).get("result")) {
+        for (JsonNode series : get("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
+                .get("result")) {
             values.add(Double.parseDouble(series.at("/value/1").asText()));
         }
         return values;
@@ -48,7 +50,8 @@ final class Prometheus implements AutoCloseable {
 
     /** Returns the data of an answer of the HTTP API. */
     JsonNode get(String path) throws IOException {
-        try (var body = URI.create("http://" + address + "/api/v1/" + path).toURL().openStream()) {
+        try (var body =
+                URI.create("http://" + address + "/api/v1/" + path).toURL().openStream()) {
             return new ObjectMapper().readTree(body).get("data");
         }
     }

@@ -1,7 +1,6 @@
 package dev.millrace.server.metrics;
 
 import dev.millrace.broker.metrics.MetricSink;
-
 import dev.millrace.broker.metrics.MetricSink.Family;
 import java.lang.management.ManagementFactory;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package dev.millrace.server.metrics;
 
 import dev.millrace.broker.metrics.MetricSink;
-
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerMetrics;

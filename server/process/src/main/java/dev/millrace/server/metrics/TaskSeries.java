@@ -1,11 +1,10 @@
 package dev.millrace.server.metrics;
 
 import dev.millrace.broker.metrics.MetricSink;
-
+import dev.millrace.broker.metrics.MetricSink.Family;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.answer.WorkerMetrics.Task;
-import dev.millrace.broker.metrics.MetricSink.Family;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;

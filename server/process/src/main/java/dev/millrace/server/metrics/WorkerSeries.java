@@ -1,13 +1,12 @@
 package dev.millrace.server.metrics;
 
 import dev.millrace.broker.metrics.MetricSink;
-
+import dev.millrace.broker.metrics.MetricSink.Family;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.answer.WorkerMetrics.Connector;
 import dev.millrace.connect.worker.answer.WorkerMetrics.Task;
-import dev.millrace.broker.metrics.MetricSink.Family;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -27,7 +27,8 @@ class ConfigFolderTest {
 
     static Stream<Path> files() throws IOException {
         // The module pipeline tests its schema, and MonitoringTest the files for Prometheus and Grafana.
-        return Files.walk(CONFIG).filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"))
+        return Files.walk(CONFIG)
+                .filter(file -> Files.isRegularFile(file) && !file.endsWith("pipeline.schema.json"))
                 .filter(file -> !file.getParent().endsWith("monitoring"));
     }
 

@@ -3,9 +3,6 @@ package dev.millrace.server.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -29,8 +26,7 @@ class MetricsPageTest {
 
     @Test
     void escapes_label_values_and_keeps_the_digits_of_an_offset() throws IOException {
-        page.add(
-                sink -> sink.gauge("offset", "An offset.", "group", "topic").add(123_456_789_012L, "a\"b\\c\nü", "t"));
+        page.add(sink -> sink.gauge("offset", "An offset.", "group", "topic").add(123_456_789_012L, "a\"b\\c\nü", "t"));
 
         assertThat(scrape()).endsWith("""
                 # HELP offset An offset.
