@@ -27,7 +27,7 @@ public final class GroupSeries {
     private static final long UNKNOWN = -1;
     private static final long WAIT_MS_MAX = 2_000;
 
-    /** The shards are asked in turn, so that clients' requests get between them. One that waits for replicas is passed. */
+    /** The wait for a shard before the scrape asks the next. Clients' requests run between the shards. */
     private static final long TURN_MS_MAX = 20;
 
     private final MetricSink sink;

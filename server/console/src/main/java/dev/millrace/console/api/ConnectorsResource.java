@@ -63,14 +63,14 @@ public final class ConnectorsResource {
     @GET
     @Path("details")
     public ConnectorDetails details(@QueryParam("name") @Nullable String name) {
-        return views().details(ListQuery.required("name", name));
+        return views().details(Parameters.required("name", name));
     }
 
     /** Returns the values that a plugin's settings allow, which Connect's definitions lack. */
     @GET
     @Path("allowed-values")
     public Map<String, List<String>> allowedValues(@QueryParam("plugin") @Nullable String plugin) {
-        return context.worker().pluginConfig(ListQuery.required("plugin", plugin)).stream()
+        return context.worker().pluginConfig(Parameters.required("plugin", plugin)).stream()
                 .filter(setting -> !setting.allowedValues().isEmpty())
                 .collect(Collectors.toMap(Definition::name, Definition::allowedValues));
     }
@@ -78,8 +78,8 @@ public final class ConnectorsResource {
     @POST
     @Path("preview")
     public List<List<Stage>> preview(@Nullable Map<String, String> body) {
-        Map<String, String> config = ListQuery.required("config", body);
-        config.forEach((name, value) -> ListQuery.required("value of " + name, value));
+        Map<String, String> config = Parameters.required("config", body);
+        config.forEach((name, value) -> Parameters.required("value of " + name, value));
         return previews.of(context.worker(), config);
     }
 

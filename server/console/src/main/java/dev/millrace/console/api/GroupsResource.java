@@ -91,13 +91,13 @@ public final class GroupsResource {
     @GET
     @Path("details")
     public @Nullable Aged<GroupDetails> details(@QueryParam("name") @Nullable String name) {
-        return Aged.of(details.get(ListQuery.required("name", name), SharedCluster.deadline()));
+        return Aged.of(details.get(Parameters.required("name", name), SharedCluster.deadline()));
     }
 
     @POST
     @Path("reset")
     public List<OffsetMove> reset(@QueryParam("name") @Nullable String group, @Nullable Reset body) {
-        Reset reset = ListQuery.required("body", body);
+        Reset reset = Parameters.required("body", body);
         return change(
                 group,
                 reset.dryRun(),
@@ -115,7 +115,7 @@ public final class GroupsResource {
     }
 
     private <T> T change(@Nullable String group, boolean dryRun, BiFunction<GroupChanges, String, T> action) {
-        String name = ListQuery.required("name", group);
+        String name = Parameters.required("name", group);
         try {
             return action.apply(context.cluster().groupSource().changes(dryRun), name);
         } finally {

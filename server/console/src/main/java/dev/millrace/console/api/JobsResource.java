@@ -53,10 +53,10 @@ public final class JobsResource {
             @QueryParam("store") @Nullable String store,
             @QueryParam("key") @Nullable String key)
             throws InterruptedException {
-        return StoreAnswer.lookUp(job(name), ListQuery.required("store", store), key);
+        return StoreAnswer.lookUp(job(name), Parameters.required("store", store), key);
     }
 
     private LocalJob job(@Nullable String name) {
-        return LocalJob.find(context.worker(), ListQuery.required("name", name));
+        return LocalJob.find(context.worker(), Parameters.required("name", name));
     }
 }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The search, the order and the page of a list, as a page's table sends them. */
 record ListQuery(String search, String sort, int offset, int limit) {
@@ -21,14 +20,6 @@ record ListQuery(String search, String sort, int offset, int limit) {
                 text(query, "sort", "name"),
                 number(query, "offset", 0, Integer.MAX_VALUE),
                 number(query, "limit", LIMIT_DEFAULT, LIMIT_MAX));
-    }
-
-    /** Returns a parameter or body that a route needs. */
-    static <T> T required(String name, @Nullable T value) {
-        if (value == null) {
-            throw ClusterException.refused("the request lacks its " + name);
-        }
-        return value;
     }
 
     boolean finds(String name) {

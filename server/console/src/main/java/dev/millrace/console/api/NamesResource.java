@@ -19,7 +19,7 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 /** Lists names for the completion of shells, one a line. Names that a terminal could take for commands are left out. */
 @Path("/console/api/names/{kind}")
 public final class NamesResource {
-    /** A shell waits no longer. */
+    /** The timeout of the completion scripts. */
     private static final int TIMEOUT_MS = 1_000;
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}]");

@@ -59,7 +59,7 @@ public final class NodesResource {
     @GET
     @Path("settings")
     public @Nullable Aged<List<Setting>> settings(@QueryParam("id") @Nullable String id) {
-        return Aged.of(settings.get(ListQuery.required("id", id), SharedCluster.deadline()));
+        return Aged.of(settings.get(Parameters.required("id", id), SharedCluster.deadline()));
     }
 
     @GET

@@ -88,7 +88,7 @@ public final class OffsetsResource {
     /** Returns null while the brokers have yet to answer. */
     @GET
     public @Nullable Listing list(@QueryParam("name") @Nullable String name) {
-        return listings.get(ListQuery.required("name", name), SharedCluster.deadline())
+        return listings.get(Parameters.required("name", name), SharedCluster.deadline())
                 .map(Snapshot.Taken::value)
                 .orElse(null);
     }
@@ -109,8 +109,8 @@ public final class OffsetsResource {
 
     @POST
     public Outcome change(@Nullable Request body) throws InterruptedException {
-        Request request = ListQuery.required("body", body);
-        String name = ListQuery.required("name", request.name());
+        Request request = Parameters.required("body", body);
+        String name = Parameters.required("name", request.name());
         WorkerOffsets offsets = offsets(name);
         OffsetTarget target = target(request, offsets);
         var change = new OffsetChange(name, offsets);
@@ -132,14 +132,14 @@ public final class OffsetsResource {
         var choice = new PartitionChoice(
                 Objects.requireNonNullElse(request.topics(), List.of()),
                 Objects.requireNonNullElse(request.partitions(), List.of()));
-        return switch (ListQuery.required("kind", request.kind())) {
+        return switch (Parameters.required("kind", request.kind())) {
             case MOVE ->
-                OffsetTarget.place(choice, ListQuery.required("place", request.to()))
+                OffsetTarget.place(choice, Parameters.required("place", request.to()))
                         .orElseThrow(() -> RequestRefusedException.badRequest(
                                 request.to() + " is no place: expected " + OffsetTarget.PLACES));
             case EDIT ->
                 OffsetTarget.listed(
-                        OffsetDocument.parse("offsets.json", ListQuery.required("document", request.document())));
+                        OffsetDocument.parse("offsets.json", Parameters.required("document", request.document())));
             case RESET -> OffsetTarget.none(choice);
             case UNDO -> offsets.before(request.change());
         };

@@ -38,7 +38,7 @@ public final class RecordsResource {
     @Path("search")
     @Consumes(MediaType.APPLICATION_JSON)
     public Records.Found search(@QueryParam("topic") @Nullable String topic, @Nullable Search search) {
-        return records().search(open(topic), required(search, "the search"));
+        return records().search(open(topic), Parameters.required("search", search));
     }
 
     @GET
@@ -52,8 +52,8 @@ public final class RecordsResource {
         return records()
                 .one(
                         open(topic),
-                        required(partition, "partition"),
-                        required(offset, "offset"),
+                        Parameters.required("partition", partition),
+                        Parameters.required("offset", offset),
                         new Search.View(Format.named(keyFormat), Format.named(valueFormat), uncommitted));
     }
 
@@ -61,13 +61,13 @@ public final class RecordsResource {
     @Consumes(MediaType.APPLICATION_JSON)
     public Sent send(@QueryParam("topic") @Nullable String topic, @Nullable Draft draft)
             throws ExecutionException, InterruptedException {
-        RecordMetadata place = records().send(open(topic), required(draft, "the record"));
+        RecordMetadata place = records().send(open(topic), Parameters.required("record", draft));
         return new Sent(place.partition(), place.offset());
     }
 
     /** No part of these topics can be shown: a filter or another format would reveal what is masked. */
     private String open(@Nullable String topic) {
-        String name = required(topic, "topic");
+        String name = Parameters.required("topic", topic);
         if (context.hasSecrets(name)) {
             throw new RequestRefusedException(
                     403,
@@ -75,13 +75,6 @@ public final class RecordsResource {
                             + " holds the connectors' settings with their secrets: open the connectors instead");
         }
         return name;
-    }
-
-    static <T> T required(@Nullable T value, String name) {
-        if (value == null) {
-            throw new RequestRefusedException(400, "The request lacks " + name);
-        }
-        return value;
     }
 
     private synchronized Records records() {

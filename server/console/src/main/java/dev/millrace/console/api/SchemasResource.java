@@ -1,7 +1,5 @@
 package dev.millrace.console.api;
 
-import static dev.millrace.console.api.RecordsResource.required;
-
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.schemas.SchemaDifference;
@@ -77,7 +75,7 @@ public final class SchemasResource {
     @Path("topic")
     public List<Row> ofTopic(@QueryParam("topic") @Nullable String topic) {
         return Stream.of("-value", "-key")
-                .flatMap(part -> subjects().latest(required(topic, "topic") + part).stream())
+                .flatMap(part -> subjects().latest(Parameters.required("topic", topic) + part).stream())
                 .map(latest -> row(latest.subject(), Optional.of(latest)))
                 .toList();
     }
@@ -86,7 +84,7 @@ public final class SchemasResource {
     @Path("subject")
     public Subject subject(
             @QueryParam("subject") @Nullable String name, @QueryParam("version") @Nullable Integer version) {
-        String subject = required(name, "subject");
+        String subject = Parameters.required("subject", name);
         return new Subject(
                 subjects().versions(subject),
                 subjects().version(subject, version == null ? Registry.LATEST : version),
@@ -97,7 +95,7 @@ public final class SchemasResource {
     @Path("difference")
     public SchemaDifference difference(
             @QueryParam("subject") @Nullable String name, @QueryParam("from") int from, @QueryParam("to") int to) {
-        String subject = required(name, "subject");
+        String subject = Parameters.required("subject", name);
         return SchemaDifference.of(subjects().version(subject, from), subjects().version(subject, to));
     }
 
@@ -105,8 +103,8 @@ public final class SchemasResource {
     @Path("compatibility")
     @Consumes(MediaType.APPLICATION_JSON)
     public Subjects.Compatibility setCompatibility(@QueryParam("subject") @Nullable String name, @Nullable Level body) {
-        String subject = required(name, "subject");
-        String level = required(body, "the level").level();
+        String subject = Parameters.required("subject", name);
+        String level = Parameters.required("level", body).level();
         if (level == null) {
             subjects().resetCompatibility(subject);
         } else {

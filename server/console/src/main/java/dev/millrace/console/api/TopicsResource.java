@@ -72,18 +72,18 @@ public final class TopicsResource {
     @GET
     @Path("details")
     public @Nullable Aged<TopicDetails> details(@QueryParam("name") @Nullable String name) {
-        return Aged.of(details.get(ListQuery.required("name", name), SharedCluster.deadline()));
+        return Aged.of(details.get(Parameters.required("name", name), SharedCluster.deadline()));
     }
 
     @GET
     @Path("settings")
     public @Nullable Aged<List<Setting>> settings(@QueryParam("name") @Nullable String name) {
-        return Aged.of(settings.get(ListQuery.required("name", name), SharedCluster.deadline()));
+        return Aged.of(settings.get(Parameters.required("name", name), SharedCluster.deadline()));
     }
 
     @POST
     public TopicChanges.Created create(@Nullable Creation body) {
-        Creation topic = ListQuery.required("body", body);
+        Creation topic = Parameters.required("body", body);
         return change(topic.name(), name -> changes()
                 .create(name, topic.partitions(), topic.replicationFactor(), complete(topic.settings())));
     }
@@ -92,7 +92,7 @@ public final class TopicsResource {
     @Path("settings")
     public List<TopicChanges.SettingChange> configure(
             @QueryParam("name") @Nullable String topic, @Nullable Configuration body) {
-        Configuration wanted = ListQuery.required("body", body);
+        Configuration wanted = Parameters.required("body", body);
         return change(topic, name -> changes()
                 .configure(name, complete(wanted.set()), Objects.requireNonNullElse(wanted.unset(), List.of())));
     }
@@ -101,7 +101,7 @@ public final class TopicsResource {
     @Path("partitions")
     public TopicChanges.Grown grow(@QueryParam("name") @Nullable String topic, @Nullable Growth body) {
         return change(topic, name -> changes()
-                .grow(name, ListQuery.required("body", body).partitions()));
+                .grow(name, Parameters.required("body", body).partitions()));
     }
 
     @POST
@@ -116,7 +116,7 @@ public final class TopicsResource {
     }
 
     private <T> T change(@Nullable String topic, Function<String, T> action) {
-        String name = ListQuery.required("name", topic);
+        String name = Parameters.required("name", topic);
         try {
             return action.apply(name);
         } finally {
@@ -132,7 +132,7 @@ public final class TopicsResource {
 
     private static Map<String, String> complete(@Nullable Map<String, String> settings) {
         Map<String, String> given = Objects.requireNonNullElse(settings, Map.of());
-        given.forEach((name, value) -> ListQuery.required("value of " + name, value));
+        given.forEach((name, value) -> Parameters.required("value of " + name, value));
         return given;
     }
 }

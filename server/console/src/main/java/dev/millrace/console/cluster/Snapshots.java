@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Keeps a {@link Snapshot} for each of the names that were asked for last. Any thread. */
+/** Keeps a {@link Snapshot} for each of the most recently requested names. Any thread. */
 public final class Snapshots<T> {
     private static final int NAMES_MAX = 64;
 

@@ -2,7 +2,7 @@ package dev.millrace.console.connectors;
 
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -11,14 +11,12 @@ import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.Snapshot;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -48,7 +46,7 @@ public final class ConnectorViews {
         Deadline deadline = Deadline.after(WAIT);
         Map<String, String> deployments = known(owners, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
-        List<ConnectorRow> rows = ofEach(name -> {
+        List<ConnectorRow> rows = EachConnector.read(worker, name -> {
             StatusDetails details = worker.measuredDetails(name);
             return row(
                     details.lag() == null ? details.withLag(lags.get(name)) : details, failures(details), deployments);
@@ -91,26 +89,11 @@ public final class ConnectorViews {
 
     /** Returns the sinks and jobs whose tasks don't measure a lag, the failed ones first. */
     private List<String> withoutLag() {
-        return ofEach(worker::measuredDetails).stream()
+        return EachConnector.read(worker, worker::measuredDetails).stream()
                 .filter(details -> details.type().inKafkaConnect() == ConnectorType.SINK && details.lag() == null)
                 .sorted(Comparator.comparing(details -> !ConnectorRow.hasFailed(details)))
                 .map(StatusDetails::name)
                 .toList();
-    }
-
-    /** Leaves out connectors that are deleted meanwhile. */
-    private <T> List<T> ofEach(Function<String, T> read) {
-        List<T> all = new ArrayList<>();
-        for (String name : worker.connectors()) {
-            try {
-                all.add(read.apply(name));
-            } catch (RequestRefusedException e) {
-                if (e.status() != 404) {
-                    throw e;
-                }
-            }
-        }
-        return all;
     }
 
     private Map<String, String> readOwners() {

@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a page for records. Of {@code cursor}, {@code since}, {@code offset} and {@code time}, the first that is given
+ * A request of a page for records. Of {@code cursor}, {@code since}, {@code offset} and {@code time}, the first with a value
  * decides the start. Without any, the newest records come first.
  *
  * @param cursor of the answer before, to go on

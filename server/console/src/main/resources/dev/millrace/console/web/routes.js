@@ -1,6 +1,6 @@
 /**
  * @typedef {object} Route
- * @property {string} path segments; one that begins with a colon becomes a property of the page
+ * @property {string} path a segment that begins with a colon becomes a property of the page
  * @property {() => Promise<{default: (props: any) => unknown}>} page
  * @property {'worker' | 'registry'} [needs] the part of the node without which the page only says so
  */

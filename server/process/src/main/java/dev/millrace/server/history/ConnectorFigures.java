@@ -1,7 +1,7 @@
 package dev.millrace.server.history;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
@@ -16,14 +16,8 @@ final class ConnectorFigures {
     /** Reads the worker's memory, and asks no broker. */
     static Map<String, Map<String, Double>> of(ConnectWorker worker) {
         Map<String, Map<String, Double>> figures = new HashMap<>();
-        for (String name : worker.connectors()) {
-            try {
-                figures.put(name, of(worker.measuredDetails(name)));
-            } catch (RequestRefusedException e) {
-                if (worker.connectors().contains(name)) { // Otherwise it has just been deleted.
-                    throw e;
-                }
-            }
+        for (StatusDetails details : EachConnector.read(worker, worker::measuredDetails)) {
+            figures.put(details.name(), of(details));
         }
         return figures;
     }

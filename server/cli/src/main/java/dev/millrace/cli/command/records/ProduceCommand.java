@@ -86,7 +86,7 @@ public final class ProduceCommand extends ResultCommand {
         return deliveries.result(topic);
     }
 
-    /** Many clusters have no registry. Only one that the user has named must answer. */
+    /** Many clusters have no registry, so an outage is an error only if the user has named a registry. */
     private static void onOutage(
             RegistryUnavailableException outage, TopicAccess access, Invocation invocation, AtomicBoolean noted) {
         if (access.namesRegistry()) {

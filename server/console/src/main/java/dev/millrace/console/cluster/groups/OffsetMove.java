@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from null without a committed offset
  * @param distance the number of offsets to skip, or if negative to read again; null without a committed offset
- * @param note the reason why the offset is not the one that was asked for
+ * @param note the reason why the offset differs from the requested place
  */
 public record OffsetMove(
         String topic,

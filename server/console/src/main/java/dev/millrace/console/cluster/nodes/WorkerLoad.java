@@ -1,10 +1,9 @@
 package dev.millrace.console.cluster.nodes;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.RunState;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -18,16 +17,7 @@ import java.util.List;
 public record WorkerLoad(String id, boolean local, long connectors, long tasks, long failedTasks) {
     /** Returns the members of a worker's group. */
     public static List<WorkerLoad> of(ConnectWorker worker) {
-        List<ConnectorStatus> statuses = new ArrayList<>();
-        for (String name : worker.connectors()) {
-            try {
-                statuses.add(worker.status(name));
-            } catch (RequestRefusedException e) {
-                if (e.status() != 404) { // A connector that is deleted meanwhile has no work.
-                    throw e;
-                }
-            }
-        }
+        List<ConnectorStatus> statuses = EachConnector.read(worker, worker::status);
         return worker.worker().workers().stream()
                 .sorted()
                 .map(id -> of(id, id.equals(worker.settings().workerId()), statuses))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A key or value as Connect's data, which a filter takes. Its text is made only for the records that are shown.
  *
  * @param start the first byte after the prefix with a schema's id
- * @param error why the bytes have this format in place of the one that they claim, or that was asked for
+ * @param error the reason why the format differs from the claimed or requested format
  */
 public record Decoded(
         Format format,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemaId the id in the registry, for Avro and JSON Schema
  * @param schema the schema of Connect's envelope, as JSON
- * @param error why the bytes are not shown in the format that they claim, or that was asked for
+ * @param error the reason why the format differs from the claimed or requested format
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Payload(

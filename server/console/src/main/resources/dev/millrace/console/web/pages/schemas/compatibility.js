@@ -9,7 +9,7 @@ const RULES = {
   FORWARD_TRANSITIVE: 'all earlier versions must read the records of a new one',
   FULL: 'a new version and the latest one must read each other',
   FULL_TRANSITIVE: 'a new version and all earlier ones must read each other',
-  NONE: 'any new version is accepted, even one that breaks its readers',
+  NONE: 'any new version is accepted, even if it breaks its readers',
 };
 
 /**
