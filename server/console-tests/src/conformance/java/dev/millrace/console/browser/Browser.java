@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.logging.Level;
 import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
@@ -35,6 +35,30 @@ final class Browser implements AutoCloseable {
               .find(e => e.checkVisibility() && !e.disabled && names(e).some(each => each?.trim() === name));
             """;
 
+    /**
+     * Runs before each page. Endless animations end, since they are drawn in software. {@code shortenPauses} ends the
+     * pauses between two polls after 200 ms; a page that does not poll still shows nothing new.
+     */
+    private static final String HASTE = """
+            {
+              const calm = new CSSStyleSheet();
+              calm.replaceSync('*, ::before, ::after { animation-iteration-count: 1 !important; }');
+              document.adoptedStyleSheets = [calm];
+
+              const { setTimeout: set, clearTimeout: clear } = window;
+              const pauses = new Map();
+              window.clearTimeout = id => { pauses.delete(id); clear(id); };
+              window.setTimeout = (task, ms, ...rest) => {
+                if (ms !== 1000 && ms !== 2000) return set(task, ms, ...rest);
+                const end = () => { clearTimeout(id); task(...rest); };
+                const id = set(end, ms);
+                pauses.set(id, { end, dueMs: performance.now() + 200 });
+                return id;
+              };
+              window.shortenPauses = () => [...pauses].forEach(([id, { end, dueMs }]) => pauses.has(id) && dueMs < performance.now() && end());
+            }
+            """;
+
     private static final Duration WAIT = Duration.ofSeconds(Long.getLong("browser.wait.s", Patience.LIMIT.toSeconds()));
 
     private final ChromeDriver driver;
@@ -46,6 +70,7 @@ final class Browser implements AutoCloseable {
         this.url = serverUrl + "/console/";
         this.downloads = Files.createDirectories(downloads).toAbsolutePath();
         this.driver = Chromium.start(this.downloads);
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", HASTE));
     }
 
     ChromeDriver driver() {
@@ -65,26 +90,33 @@ final class Browser implements AutoCloseable {
 
     /** Clicks the button, link or checkbox with this text or label. */
     void click(String name) {
-        until(() -> named("button, a, summary, input[type=checkbox], input[type=radio]", name)
+        retry(() -> named("button, a, summary, input[type=checkbox], input[type=radio]", name)
                 .click());
     }
 
     /** Clicks the first element that a CSS selector finds. */
     void clickOn(String selector) {
-        until(() -> driver.findElement(By.cssSelector(selector)).click());
+        retry(() -> driver.findElement(By.cssSelector(selector)).click());
     }
 
-    /** Replaces the text of the field with this label. */
+    /** Replaces the text of the field with this label in one step, as a paste does. {@link #press} types single keys. */
     void fill(String label, String text) {
-        until(() -> named("input, textarea", label).sendKeys(Keys.chord(Keys.CONTROL, "a"), Keys.DELETE, text));
+        retry(() -> {
+            String select = "const [field] = arguments; field.focus(); field.select(); return field.matches(':focus')";
+            assertThat(script(select, named("input, textarea", label)))
+                    .as("'%s' has the focus", label)
+                    .isEqualTo(true);
+        });
+        driver.executeCdpCommand("Input.insertText", Map.of("text", text));
     }
 
     /** Chooses an option by its text. */
     void select(String label, String option) {
-        until(() -> {
-            List<WebElement> options = named("select", label).findElements(By.tagName("option"));
-            assertThat(options).extracting(WebElement::getText).contains(option);
-            options.stream().filter(each -> each.getText().equals(option)).forEach(WebElement::click);
+        retry(() -> {
+            String find = "return [...arguments[0].options].find(each => each.text === arguments[1])";
+            Object found = script(find, named("select", label), option);
+            assertThat(found).as("the option '%s' of '%s'", option, label).isNotNull();
+            ((WebElement) found).click();
         });
     }
 
@@ -95,7 +127,9 @@ final class Browser implements AutoCloseable {
 
     private WebElement named(String selector, String name) {
         Object element = script(NAMED, selector, name);
-        assertThat(element).as("'%s' on this page:%n%s", name, text("body")).isNotNull();
+        assertThat(element)
+                .as(() -> "'" + name + "' on this page:\n" + text("body"))
+                .isNotNull();
         return (WebElement) element;
     }
 
@@ -110,7 +144,7 @@ final class Browser implements AutoCloseable {
 
     /** Waits until a selector finds nothing. */
     void awaitGone(String selector) {
-        until(() -> assertThat(texts(selector)).isEmpty());
+        retry(() -> assertThat(texts(selector)).isEmpty());
     }
 
     /** Returns the texts of all elements that a selector finds, at one moment. A table's row has tabs between its cells. */
@@ -128,8 +162,19 @@ final class Browser implements AutoCloseable {
         return driver.executeScript(script, arguments);
     }
 
-    /** Repeats an assertion until it holds. */
+    /** Repeats an assertion until it holds. Meanwhile the page's polls pause less. */
     void until(ThrowingRunnable assertion) {
+        retry(() -> {
+            try {
+                assertion.run();
+            } catch (AssertionError notYet) {
+                script("window.shortenPauses?.()");
+                throw notYet;
+            }
+        });
+    }
+
+    private void retry(ThrowingRunnable assertion) {
         await().atMost(WAIT)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
@@ -141,7 +186,7 @@ final class Browser implements AutoCloseable {
     /** Waits for a downloaded file, and returns its text. */
     String downloaded(String name) throws IOException {
         Path file = downloads.resolve(name);
-        until(() -> assertThat(file).isNotEmptyFile());
+        retry(() -> assertThat(file).isNotEmptyFile());
         String text = Files.readString(file);
         Files.delete(file);
         return text;

@@ -3,6 +3,7 @@ package dev.millrace.console.browser;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +13,19 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /** Starts the installed Chromium. With the paths of both programs, Selenium downloads nothing. */
 final class Chromium {
+
+    /** They start further processes, or draw parts of the window that no test sees. */
+    private static final List<String> COSTLY_FEATURES = List.of(
+            "BackForwardCache",
+            "RenderDocument",
+            "SpareRendererForSitePerProcess",
+            "WebUIOmniboxPopup",
+            "WebUIOmniboxAimPopup",
+            "InitialWebUI",
+            "WebUIReloadButton",
+            "AutofillServerCommunication",
+            "OptimizationHints",
+            "Translate");
 
     private Chromium() {}
 
@@ -27,7 +41,10 @@ final class Chromium {
                         "--no-first-run",
                         "--disable-background-networking",
                         "--disable-component-update",
-                        "--disable-sync")
+                        "--disable-sync",
+                        "--disable-extensions",
+                        "--disable-smooth-scrolling",
+                        "--disable-features=" + String.join(",", COSTLY_FEATURES))
                 .setExperimentalOption("prefs", Map.of("download.default_directory", downloads.toString()));
         if (System.getProperty("user.name").equals("root")) {
             options.addArguments("--no-sandbox"); // Chromium refuses to start as root with its sandbox.

@@ -90,6 +90,7 @@ class ConnectorsTest extends BrowserCase {
         browser.awaitTextIn(STATE, "Paused");
         act("Resume", "Resume", "millrace resume form-new");
         browser.awaitTextIn(STATE, "Running");
+        browser.expectStatus(404); // A poll may arrive before the answer to the deletion.
         act("Delete", "Delete", "millrace delete form-new");
     }
 

@@ -98,7 +98,7 @@ class JobsTest extends BrowserCase {
 
         lookUp("{\"length\": 4, \"user\": \"" + HOSTILE + "\"}");
         browser.awaitText("1 row.");
-        assertThat(browser.texts("tbody .job-clamp")).containsExactly("2");
+        browser.until(() -> assertThat(browser.texts("tbody .job-clamp")).containsExactly("2"));
 
         lookUp("{\"length\": 5, \"user\": \"\"}");
         browser.awaitText("The store has no such key");

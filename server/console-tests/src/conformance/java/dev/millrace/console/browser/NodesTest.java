@@ -9,7 +9,7 @@ class NodesTest extends BrowserCase {
         browser.awaitTextIn("table[aria-label=Nodes]", "Up", server.bootstrapServers(), "broker, active controller");
         browser.awaitTextIn("table[aria-label=Quorum]", "Leader");
         browser.awaitTextIn("table[aria-label=Workers]", "This node");
-        browser.awaitText("The last hour");
+        browser.awaitText("The last hour", "Heap", "Of one core");
         browser.clickOn("table[aria-label=Nodes] a");
         browser.fill("Search settings", "log.dirs");
         browser.awaitTextIn("table[aria-label=Settings]", "log.dirs", "Changed");

@@ -162,6 +162,7 @@ class PipelinesTest extends BrowserCase {
             browser.until(
                     () -> assertThat(browser.text(node("topic:graph-garbage"))).endsWith("\n1 record"));
         } finally {
+            browser.expectStatus(404); // The page still polls.
             server.millrace("delete", name, "--url", server.url());
         }
     }

@@ -57,6 +57,7 @@ final class Server implements AutoCloseable {
                         Stream.of(
                                 "listeners=PLAINTEXT://127.0.0.1:0",
                                 "http.listeners=http://127.0.0.1:0",
+                                "connect.plugin.discovery=service_load",
                                 "log.dirs=" + this.folder.resolve("data")),
                         Stream.of(settings))
                 .flatMap(setting -> Stream.of("--override", setting));
