@@ -104,10 +104,12 @@ class HttpService {
                     HttpListener.WORKER_PORT);
             return;
         }
-        List<Route> routes = commonRoutes();
-        routes.add(Route.withoutRegistry());
         try {
-            servers.add(HttpServer.bind(listener, AllowedHosts.of(settings, listener), routes));
+            servers.add(HttpServer.bindLazily(listener, AllowedHosts.of(settings, listener), () -> {
+                List<Route> routes = commonRoutes();
+                routes.add(Route.withoutRegistry());
+                return routes;
+            }));
         } catch (UserError e) {
             LOG.warn("This node serves no /metrics: {}", e.getMessage());
         }

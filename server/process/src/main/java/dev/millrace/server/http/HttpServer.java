@@ -3,33 +3,49 @@ package dev.millrace.server.http;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
-import io.undertow.Undertow;
-import io.undertow.UndertowOptions;
-import io.undertow.server.HttpHandler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
-import org.xnio.Options;
+import java.util.function.Supplier;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Serves routes on one listener, within the limits for clients. Thread-safe. */
+/** Owns the socket of one listener, and serves routes on it. Thread-safe. */
 public final class HttpServer implements AutoCloseable {
 
-    private static final int IO_THREADS = 1;
+    private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
+    private static final int BACKLOG = 1_000;
 
-    private static final int IDLE_THREADS = 2;
-    private static final int BUFFER_BYTES = 16 << 10;
-
-    /** Undertow hangs up beyond this size, by default 2 MiB. {@link WholeRequest} refuses a body long before. */
-    private static final long DISCARDED_BYTES_MAX = 1L << 30;
-
-    private final Undertow undertow;
+    private final ServerSocketChannel socket;
+    private final InetSocketAddress bound;
     private final String host;
+    private @Nullable Selector firstConnection;
+    private @Nullable UndertowServer undertow;
 
-    private HttpServer(Undertow undertow, String host) {
-        this.undertow = undertow;
-        this.host = host;
+    private HttpServer(HttpListener listener) throws IOException {
+        host = listener.host();
+        var wanted = new InetSocketAddress(InetAddress.getByName(host), listener.port());
+        socket = ServerSocketChannel.open();
+        try {
+            bound = (InetSocketAddress) socket.bind(wanted, BACKLOG).getLocalAddress();
+            socket.configureBlocking(false);
+        } catch (BindException e) {
+            socket.close();
+            throw new UserError(
+                    host + ":" + listener.port() + " is in use: stop what listens there, or set " + listener.setting()
+                            + " to another address",
+                    e);
+        }
     }
 
     /**
@@ -43,65 +59,85 @@ public final class HttpServer implements AutoCloseable {
     }
 
     static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits) {
-        HttpHandler router = exchange -> routes.stream()
-                .filter(route -> route.takes(exchange))
-                .findFirst()
-                .orElseThrow()
-                .handler()
-                .handleRequest(exchange);
-        Undertow undertow = Undertow.builder()
-                .addHttpListener(listener.port(), listener.host())
-                .setIoThreads(IO_THREADS)
-                .setWorkerThreads(
-                        IDLE_THREADS + routes.stream().mapToInt(Route::threads).sum())
-                .setWorkerOption(Options.WORKER_TASK_CORE_THREADS, IDLE_THREADS)
-                .setBufferSize(BUFFER_BYTES)
-                .setServerOption(UndertowOptions.MAX_ENTITY_SIZE, DISCARDED_BYTES_MAX)
-                .setServerOption(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
-                .setSocketOption(Options.READ_TIMEOUT, limits.silenceMs())
-                .setSocketOption(Options.WRITE_TIMEOUT, limits.silenceMs())
-                .setHandler(new HostCheck(
-                        allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, new LoginPrompt(router))))
-                .build();
         try {
-            undertow.start();
-        } catch (RuntimeException e) {
-            if (e.getCause() instanceof BindException) {
-                throw new UserError(
-                        listener.host() + ":" + listener.port() + " is in use: stop what listens there, or set "
-                                + listener.setting() + " to another address",
-                        e);
-            }
-            throw e;
+            var server = new HttpServer(listener);
+            server.serve(allowedHosts, routes, limits);
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return new HttpServer(undertow, listener.host());
+    }
+
+    /**
+     * Binds the address like {@link #bind}, but loads the routes and Undertow when the first client connects. They would add
+     * a twentieth to the memory of a broker that has no such client.
+     */
+    public static HttpServer bindLazily(
+            HttpListener listener, AllowedHosts allowedHosts, Supplier<List<Route>> routes) {
+        try {
+            var server = new HttpServer(listener);
+            server.onFirstConnection(allowedHosts, routes);
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void onFirstConnection(AllowedHosts allowedHosts, Supplier<List<Route>> routes)
+            throws IOException {
+        Selector selector = Selector.open();
+        firstConnection = selector;
+        socket.register(selector, SelectionKey.OP_ACCEPT);
+        var thread = new Thread(() -> awaitConnection(selector, allowedHosts, routes), "millrace-http-start");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** The connection stays in the socket's backlog until Undertow accepts it. */
+    private void awaitConnection(Selector selector, AllowedHosts allowedHosts, Supplier<List<Route>> routes) {
+        try (selector) {
+            selector.select();
+            if (selector.isOpen()) {
+                serve(allowedHosts, routes.get(), HttpLimits.DEFAULT);
+            }
+        } catch (ClosedSelectorException e) {
+            LOG.debug("A listener was closed without a client: address={}", address());
+        } catch (IOException | RuntimeException | Error e) {
+            LOG.error("This node serves no HTTP: address={}", address(), e);
+            close();
+        }
+    }
+
+    private synchronized void serve(AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits)
+            throws IOException {
+        if (socket.isOpen()) {
+            undertow = new UndertowServer(socket, allowedHosts, routes, limits);
+        }
     }
 
     /** Returns {@code http://host:port} with the actual port. */
     public String address() {
-        return "http://" + host + ":" + bound().getPort();
+        return "http://" + host + ":" + bound.getPort();
     }
 
     /** Returns a URL by which this process can call the listener. It has an IP address, which the host check accepts. */
     public String localUrl() {
-        InetAddress bound = bound().getAddress();
-        InetAddress callable = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+        InetAddress address = bound.getAddress();
+        InetAddress callable = address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address;
         String literal = callable.getHostAddress();
-        return "http://" + (callable instanceof Inet6Address ? "[" + literal + "]" : literal) + ":" + bound().getPort();
+        return "http://" + (callable instanceof Inet6Address ? "[" + literal + "]" : literal) + ":" + bound.getPort();
     }
 
     /** Returns whether clients can connect through the loopback interface. */
     public boolean servesLoopback() {
-        InetAddress bound = bound().getAddress();
-        return bound.isAnyLocalAddress() || bound.isLoopbackAddress();
-    }
-
-    private InetSocketAddress bound() {
-        return (InetSocketAddress) undertow.getListenerInfo().get(0).getAddress();
+        return bound.getAddress().isAnyLocalAddress() || bound.getAddress().isLoopbackAddress();
     }
 
     @Override
-    public void close() {
-        undertow.stop();
+    public synchronized void close() {
+        // A socket keeps its port while a selector has it.
+        Utils.closeQuietly(firstConnection, "selector of " + address());
+        Utils.closeQuietly(undertow, "HTTP server of " + address());
+        Utils.closeQuietly(socket, "socket of " + address());
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -109,6 +110,29 @@ class NodeMetricsTest {
             assertThat(get(registry, "/metrics").body())
                     .contains("\njvm_threads_current ")
                     .doesNotContain("kafka_brokers");
+        }
+    }
+
+    @Test
+    void a_controller_alone_reports_the_quorum_and_has_no_console() throws Exception {
+        String address = "127.0.0.1:" + FreePorts.next();
+        try (MillraceServer controller = start(Map.of(
+                "process.roles",
+                "controller",
+                "node.id",
+                "1",
+                "listeners",
+                "CONTROLLER://" + address,
+                "controller.quorum.bootstrap.servers",
+                address))) {
+            await().untilAsserted(
+                            () -> assertThat(get(controller, "/metrics").body().lines())
+                                    .contains(
+                                            "kafka_controller_kafkacontroller_activecontrollercount 1",
+                                            "kafka_server_raftmetrics_current_leader 1")
+                                    .noneMatch(line -> line.startsWith("kafka_brokers")));
+            assertThat(get(controller, "/console/").statusCode()).isEqualTo(404);
+            assertThat(controller.consoleAddress()).isEmpty();
         }
     }
 

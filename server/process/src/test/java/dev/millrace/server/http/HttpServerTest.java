@@ -1,12 +1,14 @@
 package dev.millrace.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.testing.FreePorts;
 import dev.millrace.testing.Patience;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -22,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,6 +115,43 @@ class HttpServerTest {
     private String ask(String methodAndPath, String... headers) throws IOException {
         return answer(
                 send(methodAndPath + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n"));
+    }
+
+    private HttpServer bindLazily(int port, Runnable beforeRoutes) {
+        var listener = new HttpListener("127.0.0.1", port);
+        return HttpServer.bindLazily(listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), () -> {
+            beforeRoutes.run();
+            return List.of(Route.withoutRegistry());
+        });
+    }
+
+    @Test
+    void a_lazy_server_answers_all_clients_that_connect_before_it_has_loaded() throws IOException {
+        var allConnected = new CompletableFuture<Void>();
+        server.close();
+        server = bindLazily(0, allConnected::join);
+
+        for (int i = 0; i < 3; i++) {
+            send("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+        }
+        allConnected.complete(null);
+
+        for (Socket client : clients) {
+            assertThat(answer(client)).startsWith("HTTP/1.1 404 ").contains("call /metrics");
+        }
+    }
+
+    @Test
+    void a_lazy_server_without_clients_loads_nothing_and_holds_its_port_until_it_is_closed() {
+        int port = FreePorts.next();
+        var loads = new AtomicInteger();
+        HttpServer idle = bindLazily(port, loads::incrementAndGet);
+
+        assertThatThrownBy(() -> bindLazily(port, loads::incrementAndGet)).hasMessageContaining("is in use");
+        idle.close();
+        bindLazily(port, loads::incrementAndGet).close();
+
+        assertThat(loads).hasValue(0);
     }
 
     @Test

@@ -29,9 +29,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class WarmUpCommand implements Command {
 
     private static final int RECORDS = 100;
-    private static final String FREE_BROKER_PORT = "listeners=PLAINTEXT://127.0.0.1:0";
     private static final List<String> FREE_PORTS =
-            List.of(FREE_BROKER_PORT, ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
+            List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
 
     @Override
     public String name() {
@@ -71,8 +70,7 @@ public final class WarmUpCommand implements Command {
         if (invocation.has("pipeline")) {
             return WarmUpPipeline.run(Path.of(data), FREE_PORTS, invocation.out()) ? 0 : 1;
         }
-        // The archive of brokers has no HTTP server, whose classes would take memory in those that serve none.
-        List<String> settings = new ArrayList<>(invocation.has("roles") ? List.of(FREE_BROKER_PORT) : FREE_PORTS);
+        List<String> settings = new ArrayList<>(FREE_PORTS);
         settings.add("log.dirs=" + data);
         invocation.value("roles").ifPresent(roles -> settings.add(ServerConfig.PROCESS_ROLES + "=" + roles));
         try (MillraceServer server = MillraceServer.start(ServerConfig.load(null, settings))) {

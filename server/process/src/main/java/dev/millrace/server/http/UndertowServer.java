@@ -1,0 +1,113 @@
+package dev.millrace.server.http;
+
+import dev.millrace.server.config.AllowedHosts;
+import io.undertow.UndertowOptions;
+import io.undertow.server.DefaultByteBufferPool;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.protocol.http.HttpOpenListener;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.nio.channels.ServerSocketChannel;
+import java.util.List;
+import org.xnio.ChannelListeners;
+import org.xnio.IoUtils;
+import org.xnio.OptionMap;
+import org.xnio.Options;
+import org.xnio.StreamConnection;
+import org.xnio.Xnio;
+import org.xnio.XnioWorker;
+import org.xnio.channels.AcceptingChannel;
+
+/** Runs Undertow on a bound socket, within the limits for clients. Thread-safe. */
+final class UndertowServer implements AutoCloseable {
+
+    private static final int IO_THREADS = 1;
+
+    private static final int IDLE_THREADS = 2;
+    private static final int BUFFER_BYTES = 16 << 10;
+    private static final int BUFFERS_PER_THREAD = 4;
+    private static final int IDLE_CONNECTION_MS_MAX = 60_000;
+
+    /** Undertow hangs up beyond this size, by default 2 MiB. {@link WholeRequest} refuses a body long before. */
+    private static final long DISCARDED_BYTES_MAX = 1L << 30;
+
+    private final XnioWorker worker;
+    private final AcceptingChannel<StreamConnection> acceptor;
+
+    UndertowServer(ServerSocketChannel socket, AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits)
+            throws IOException {
+        HttpHandler router = exchange -> routes.stream()
+                .filter(route -> route.takes(exchange))
+                .findFirst()
+                .orElseThrow()
+                .handler()
+                .handleRequest(exchange);
+        var http = new HttpOpenListener(
+                new DefaultByteBufferPool(true, BUFFER_BYTES, -1, BUFFERS_PER_THREAD),
+                OptionMap.builder()
+                        .set(UndertowOptions.BUFFER_PIPELINED_DATA, true)
+                        .set(UndertowOptions.NO_REQUEST_TIMEOUT, IDLE_CONNECTION_MS_MAX)
+                        .set(UndertowOptions.MAX_ENTITY_SIZE, DISCARDED_BYTES_MAX)
+                        .set(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
+                        .getMap());
+        http.setRootHandler(new HostCheck(
+                allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, new LoginPrompt(router))));
+        worker = Xnio.getInstance(UndertowServer.class.getClassLoader())
+                .createWorker(OptionMap.builder()
+                        .set(Options.WORKER_IO_THREADS, IO_THREADS)
+                        .set(Options.WORKER_TASK_CORE_THREADS, IDLE_THREADS)
+                        .set(
+                                Options.WORKER_TASK_MAX_THREADS,
+                                IDLE_THREADS
+                                        + routes.stream()
+                                                .mapToInt(Route::threads)
+                                                .sum())
+                        .getMap());
+        acceptor = adopt(
+                socket,
+                worker,
+                OptionMap.builder()
+                        .set(Options.TCP_NODELAY, true)
+                        .set(Options.READ_TIMEOUT, limits.silenceMs())
+                        .set(Options.WRITE_TIMEOUT, limits.silenceMs())
+                        .getMap());
+        acceptor.getAcceptSetter().set(ChannelListeners.openListenerAdapter(http));
+        acceptor.resumeAccepts();
+    }
+
+    /**
+     * Takes the steps of {@link XnioWorker#createStreamConnectionServer} that follow its bind. XNIO has no public way to use
+     * a bound socket, and binding a new one would reset the connections that wait.
+     */
+    @SuppressWarnings("unchecked")
+    private static AcceptingChannel<StreamConnection> adopt(
+            ServerSocketChannel socket, XnioWorker worker, OptionMap options) {
+        try {
+            Constructor<?> server = Class.forName("org.xnio.nio.NioTcpServer")
+                    .getDeclaredConstructor(
+                            worker.getClass(), ServerSocketChannel.class, OptionMap.class, boolean.class);
+            Constructor<?> queued = Class.forName("org.xnio.nio.QueuedNioTcpServer2")
+                    .getDeclaredConstructor(server.getDeclaringClass());
+            server.setAccessible(true);
+            queued.setAccessible(true);
+            return (AcceptingChannel<StreamConnection>)
+                    queued.newInstance(server.newInstance(worker, socket, options, true));
+        } catch (ReflectiveOperationException e) {
+            worker.shutdownNow();
+            throw new IllegalStateException("XNIO can't use a bound socket", e);
+        }
+    }
+
+    /** Waits for the requests that are being processed. */
+    @Override
+    public void close() {
+        IoUtils.safeClose(acceptor);
+        worker.shutdown();
+        try {
+            worker.awaitTermination();
+        } catch (InterruptedException e) {
+            worker.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+}
