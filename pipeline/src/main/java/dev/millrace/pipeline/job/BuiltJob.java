@@ -27,12 +27,14 @@ import org.apache.kafka.common.KafkaException;
  * The application of a job of either API, not yet started.
  *
  * @param close closes the application within a timeout
+ * @param namesCauses whether the job's operators say why they drop a record
  * @param topology describes the job with the present names of its topics
  */
 record BuiltJob(
         StreamsApplication application,
         Consumer<Duration> close,
         JobInspection inspection,
+        boolean namesCauses,
         Function<TopicLayout, JobTopology> topology) {
 
     BuiltJob {
@@ -100,6 +102,7 @@ record BuiltJob(
                 application::close,
                 new JobInspection(
                         topics, topology.holdsResults(), topology.plan().hasBackfills(), application.stateOutline()),
+                true,
                 layout -> JobTopology.of((InternalTopics) layout));
     }
 

@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsMetrics;
+import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.StreamThread;
 import java.util.ArrayList;
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads the figures of a job's instance from its application. Any thread. */
 final class JobMeter {
     private final StreamsApplication application;
+    private final boolean namesCauses;
     private volatile boolean hasJoined;
 
-    JobMeter(StreamsApplication application) {
-        this.application = application;
+    JobMeter(BuiltJob job) {
+        this.application = job.application();
+        this.namesCauses = job.namesCauses();
     }
 
     JobFigures read() {
@@ -36,10 +39,17 @@ final class JobMeter {
                 metrics.processed(),
                 new JobFigures.Dropped(metrics.droppedLate(), metrics.droppedUnmatched(), metrics.droppedInvalid()),
                 metrics.failed(),
+                namesCauses ? null : engine.map(JobMeter::dropped).orElse(0L),
                 phase == Phase.PROCESSING ? lag(threads) : null,
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
                 warnings(metrics));
+    }
+
+    private static long dropped(Engine engine) {
+        return engine.droppedRecords().tallies().stream()
+                .mapToLong(DroppedRecords.Tally::count)
+                .sum();
     }
 
     private Phase phase(StreamsMetrics metrics, Set<String> missing) {

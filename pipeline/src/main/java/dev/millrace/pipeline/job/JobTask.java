@@ -58,7 +58,7 @@ public final class JobTask extends AbstractJobTask {
         try (ContextClassLoader ignored = ContextClassLoader.use(classes)) {
             BuiltJob built = BuiltJob.of(config, classes, environment);
             StreamsApplication application = built.application();
-            meter = new JobMeter(application);
+            meter = new JobMeter(built);
             job = built;
             MemoryBudget memory = worker.stateMemory(
                     MemoryBudget.class,

@@ -41,6 +41,7 @@ final class KafkaJobs {
                 application,
                 streams::close,
                 new JobInspection(topics, false, false, application.stateOutline()),
+                false,
                 layout -> KafkaJobTopology.of(description, layout));
     }
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,9 +135,13 @@ class JobViewTest {
         cluster.close();
     }
 
-    private static JobView view(String job) {
+    private static JobTask task(String job) {
         cluster.awaitInstances(job, 1, RunState.RUNNING);
-        return ((JobTask) cluster.worker.jobTasks(job).get(0)).view();
+        return (JobTask) cluster.worker.jobTasks(job).get(0);
+    }
+
+    private static JobView view(String job) {
+        return task(job).view();
     }
 
     private static StoreRows lookUp(String job, String store, @Nullable String key) {
@@ -204,6 +209,13 @@ class JobViewTest {
                 .startsWith(LATE * 1000L, (LATE - 1) * 1000L);
         assertThat(tally.samples().get(0).position())
                 .isEqualTo(new DroppedRecords.Position(job + "-times-in", 0, LATE));
+    }
+
+    @Test
+    void only_a_job_of_kafka_streams_has_dropped_records_without_a_cause() {
+        until(() -> Long.valueOf(LATE).equals(task("kafka").figures().droppedWithoutCause()));
+
+        assertThat(task("own").figures().droppedWithoutCause()).isNull();
     }
 
     @ParameterizedTest

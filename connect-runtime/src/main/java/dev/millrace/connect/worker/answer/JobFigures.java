@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param produced the records that it has sent to its output topics
  * @param steps the records that it has processed, also those of its repartition topics
  * @param failed the records that it has set aside after an error
+ * @param droppedWithoutCause replaces {@code dropped} and {@code failed} in a job of Kafka Streams, whose processors
+ *     name no cause; null in other jobs
  * @param lag the records in its partitions that it has not processed; null if unknown
  * @param threads its members in the job's group
  * @param busy whether a thread does anything but wait for records
@@ -28,13 +30,14 @@ public record JobFigures(
         long steps,
         Dropped dropped,
         long failed,
+        @Nullable Long droppedWithoutCause,
         @Nullable Long lag,
         int threads,
         boolean busy,
         List<String> warnings) {
 
-    public static final JobFigures NONE =
-            new JobFigures(Phase.STARTING, List.of(), 0, 0, 0, new Dropped(0, 0, 0), 0, null, 0, false, List.of());
+    public static final JobFigures NONE = new JobFigures(
+            Phase.STARTING, List.of(), 0, 0, 0, new Dropped(0, 0, 0), 0, null, null, 0, false, List.of());
 
     public enum Phase {
         /** Checks its topics, and joins its group for the first time. */

@@ -2,8 +2,10 @@ package dev.millrace.server.metrics;
 
 import dev.millrace.broker.metrics.MetricSink;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
+import java.util.Map;
 import java.util.Objects;
 
 /** Reports the instances of jobs on a worker. Prometheus keeps the labels {@code job} and {@code instance} for its targets. */
@@ -24,28 +26,38 @@ final class JobSeries {
                 .processed());
         instances.counter(PREFIX + "written_records_total", "Records sent to the output topics.", task -> task.job()
                 .produced());
-        instances.counter(
-                PREFIX + "late_records_total",
-                "Records dropped because their window was closed.",
-                task -> task.job().dropped().late());
-        instances.counter(
-                PREFIX + "unmatched_records_total",
-                "Records dropped because a join found no partner.",
-                task -> task.job().dropped().unmatched());
-        instances.counter(
-                PREFIX + "invalid_records_total",
-                "Records dropped for lack of a key, a value or a valid time.",
-                task -> task.job().dropped().invalid());
-        instances.counter(PREFIX + "failed_records_total", "Records set aside after an error.", task -> task.job()
-                .failed());
+        instances.counters(
+                PREFIX + "dropped_records_total",
+                "Records that the job has dropped or set aside.",
+                "cause",
+                task -> dropped(task.job()));
         instances.counter(
                 PREFIX + "dead_letters_total",
                 "Failed records written to the dead letter topic.",
-                task -> task.records().deadLetters());
+                task -> task.job().droppedWithoutCause() == null
+                        ? task.records().deadLetters()
+                        : -1);
         instances.gauge(
                 PREFIX + "lag",
                 "Records in the instance's partitions that it has not processed.",
                 task -> Objects.requireNonNullElse(task.job().lag(), -1L));
         instances.restarts(PREFIX + "restarts_total");
+    }
+
+    private static Map<String, Long> dropped(JobFigures job) {
+        Long withoutCause = job.droppedWithoutCause();
+        if (withoutCause != null) {
+            return Map.of("unknown", withoutCause);
+        }
+        JobFigures.Dropped dropped = job.dropped();
+        return Map.of(
+                "late",
+                dropped.late(),
+                "unmatched",
+                dropped.unmatched(),
+                "invalid",
+                dropped.invalid(),
+                "failed",
+                job.failed());
     }
 }

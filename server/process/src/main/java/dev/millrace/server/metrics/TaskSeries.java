@@ -5,6 +5,7 @@ import dev.millrace.broker.metrics.MetricSink.Family;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.answer.WorkerMetrics.Task;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -20,6 +21,13 @@ record TaskSeries(
 
     void counter(String name, String help, ToLongFunction<Task> figure) {
         add(sink.counter(name, help, nameLabel, numberLabel), figure);
+    }
+
+    /** Reports several counts for each task, by the value of a further label. */
+    void counters(String name, String help, String label, Function<Task, Map<String, Long>> figures) {
+        Family family = sink.counter(name, help, nameLabel, numberLabel, label);
+        worker.tasks().stream().filter(task -> types.test(task.type())).forEach(task -> figures.apply(task)
+                .forEach((value, count) -> family.add(count, task.id().connector(), number(task), value)));
     }
 
     void gauge(String name, String help, ToLongFunction<Task> figure) {

@@ -55,6 +55,7 @@ class WorkerSeriesTest {
                 new JobFigures.Dropped(1, 2, 3),
                 4,
                 null,
+                null,
                 1,
                 true,
                 List.of());
@@ -63,15 +64,39 @@ class WorkerSeriesTest {
         assertThat(series(new WorkerMetrics.Task(
                         new TaskId("sum", 0), ConnectorType.JOB, RunState.RUNNING, records, figures)))
                 .filteredOn(line -> line.startsWith("millrace_"))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "millrace_job_state{job_name=\"sum\",task=\"0\",state=\"restoring\"} 1",
                         "millrace_job_processed_records_total{job_name=\"sum\",task=\"0\"} 20",
                         "millrace_job_written_records_total{job_name=\"sum\",task=\"0\"} 7",
-                        "millrace_job_late_records_total{job_name=\"sum\",task=\"0\"} 1",
-                        "millrace_job_unmatched_records_total{job_name=\"sum\",task=\"0\"} 2",
-                        "millrace_job_invalid_records_total{job_name=\"sum\",task=\"0\"} 3",
-                        "millrace_job_failed_records_total{job_name=\"sum\",task=\"0\"} 4",
+                        "millrace_job_dropped_records_total{job_name=\"sum\",task=\"0\",cause=\"late\"} 1",
+                        "millrace_job_dropped_records_total{job_name=\"sum\",task=\"0\",cause=\"unmatched\"} 2",
+                        "millrace_job_dropped_records_total{job_name=\"sum\",task=\"0\",cause=\"invalid\"} 3",
+                        "millrace_job_dropped_records_total{job_name=\"sum\",task=\"0\",cause=\"failed\"} 4",
                         "millrace_job_dead_letters_total{job_name=\"sum\",task=\"0\"} 4",
                         "millrace_job_restarts_total{job_name=\"sum\"} 9");
+    }
+
+    @Test
+    void reports_no_causes_and_no_dead_letters_for_a_job_of_kafka_streams() {
+        var figures = new JobFigures(
+                JobFigures.Phase.PROCESSING,
+                List.of(),
+                20,
+                7,
+                0,
+                JobFigures.NONE.dropped(),
+                0,
+                13L,
+                null,
+                1,
+                true,
+                List.of());
+        var records = new WorkerMetrics.Records(0, 0, 0, 0, 0, 0, -1);
+
+        assertThat(series(new WorkerMetrics.Task(
+                        new TaskId("sum", 0), ConnectorType.JOB, RunState.RUNNING, records, figures)))
+                .filteredOn(line -> line.matches("millrace_job_(dropped|dead).*"))
+                .containsExactly(
+                        "millrace_job_dropped_records_total{job_name=\"sum\",task=\"0\",cause=\"unknown\"} 13");
     }
 }
