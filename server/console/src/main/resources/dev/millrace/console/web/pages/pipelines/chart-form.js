@@ -15,6 +15,9 @@ const NO_MEASURE = /^(rank|position|year|id|.*[_ ]id)$/i;
 
 const FIGURES_MAX = 6;
 
+const EXPONENTIAL = /^-?\d(\.\d{1,20})?E\+?1?\d$/i;
+const PLAIN = new Intl.NumberFormat('en-US', { maximumFractionDigits: 20, useGrouping: false });
+
 /**
  * Returns milliseconds since 1970. A time without a zone is drawn as it is written.
  * @param {string | null} text
@@ -22,10 +25,11 @@ const FIGURES_MAX = 6;
 export const timeOf = text => Date.parse(String(text).replace(/^[\d-]{10}$/, '$& 00:00').replace(' ', 'T').replace(/(:\d\d(\.\d+)?[+-]\d\d)$/, '$1:00'));
 
 /**
- * Separates the thousands of a number's text, and keeps all its digits.
+ * Separates the thousands of a number's text, and keeps all its digits. A database may write 50720 as 5.072E+4.
  * @param {string | null} text
  */
-export const grouped = text => text?.replace(/^-?\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
+export const grouped = text => text?.replace(EXPONENTIAL, number => PLAIN.format(/** @type {any} */ (number)))
+  .replace(/^-?\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 
 /**
  * Chooses the chart that shows each row once, if there is one.
