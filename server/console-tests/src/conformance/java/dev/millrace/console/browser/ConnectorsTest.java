@@ -55,7 +55,7 @@ class ConnectorsTest extends BrowserCase {
         server.send("connectors-new", JSON.writeValueAsString(Map.of("id", 9007199254740993L, "note", HOSTILE)));
         browser.open("#/connectors");
         browser.click("New connector");
-        browser.click(CSV_SINK);
+        browser.clickOn("a[title='" + CSV_SINK + "']");
 
         browser.fill("name", "form-new");
         browser.fill("topics", "connectors-new");

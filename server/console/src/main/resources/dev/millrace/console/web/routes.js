@@ -25,7 +25,7 @@ export const ROUTES = [
 ];
 
 /**
- * The navigation. It shows the sections that have a route.
+ * The navigation.
  * @type {{path: string, label: string, icon: import('./ui/icon.js').IconName}[]}
  */
 export const SECTIONS = [

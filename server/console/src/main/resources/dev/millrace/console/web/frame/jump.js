@@ -40,15 +40,18 @@ function JumpDialog({ onClose }) {
 
   return html`
     <${Dialog} title="Go to" transient onClose=${onClose}>
-      <input class="input" role="combobox" aria-label="Name" aria-expanded="true" aria-controls="jump" aria-activedescendant="jump-${current}"
+      <input class="input" role="combobox" aria-label="Name" aria-expanded=${found.length > 0} aria-controls="jump"
+        aria-activedescendant=${found.length ? `jump-${current}` : undefined}
         placeholder="A page, pipeline, connector, job, topic, group or schema" autocomplete="off" spellcheck=${false} value=${typed}
         onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ event) => setTyped(event.currentTarget.value)} onKeyDown=${onKeyDown} />
-      <div id="jump" class="jump" role="listbox" aria-label="Pages">
-        ${found.map((each, i) => html`
-          <div key=${each.link} id="jump-${i}" role="option" aria-selected=${i === current} onClick=${() => go(each)}>
-            <${Icon} name=${each.icon} /><span class="grow truncate">${each.label}</span><span class="faint small">${each.kind}</span>
-          </div>`)}
-        ${!found.length && html`<p class="muted">${poll.loading ? 'Searching…' : `No name contains “${search}”.`}</p>`}
+      <div class="jump">
+        <div id="jump" role="listbox" aria-label="Pages" hidden=${!found.length}>
+          ${found.map((each, i) => html`
+            <div key=${each.link} id="jump-${i}" role="option" aria-selected=${i === current} onClick=${() => go(each)}>
+              <${Icon} name=${each.icon} /><span class="grow truncate">${each.label}</span><span class="muted small">${each.kind}</span>
+            </div>`)}
+        </div>
+        ${!found.length && html`<p class="muted" role="status">${poll.loading ? 'Searching…' : `No name contains “${search}”.`}</p>`}
       </div>
       ${poll.data?.failure && html`<${Notice} tone="warn">Some names are missing. ${poll.data.failure}<//>`}
     <//>`;
@@ -69,11 +72,13 @@ export function Jump() {
       if (search instanceof HTMLElement) search.focus();
       else setOpen(true);
     }
-    addEventListener('keydown', onKeyDown);
-    return () => removeEventListener('keydown', onKeyDown);
+    const removed = new AbortController();
+    addEventListener('keydown', onKeyDown, removed);
+    addEventListener('hashchange', () => setOpen(false), removed);
+    return () => removed.abort();
   }, []);
   return html`
-    <button type="button" class="button jump-button" aria-label="Go to" onClick=${() => setOpen(true)}>
+    <button type="button" class="button jump-button" onClick=${() => setOpen(true)}>
       <${Icon} name="search" /><span class="grow">Go to</span><kbd>${SHORTCUT}</kbd>
     </button>
     ${open && html`<${JumpDialog} onClose=${() => setOpen(false)} />`}`;

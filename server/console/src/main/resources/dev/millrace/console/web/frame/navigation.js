@@ -1,11 +1,9 @@
 import { html, useEffect, useState } from '../lib/preact.js';
 import { toggleTheme, useDark } from '../lib/theme.js';
-import { ROUTES, SECTIONS } from '../routes.js';
+import { SECTIONS } from '../routes.js';
 import { Button } from '../ui/button.js';
 import { Icon } from '../ui/icon.js';
 import { Jump } from './jump.js';
-
-const sections = SECTIONS.filter(section => ROUTES.some(route => route.path === section.path));
 
 /**
  * The side bar; on a phone, a top bar with a menu.
@@ -24,7 +22,7 @@ export function Navigation({ segments }) {
       </div>
       <${Jump} />
       <nav aria-label="Sections" onClick=${() => setOpen(false)}>
-        ${sections.map(({ path, label, icon }) => html`
+        ${SECTIONS.map(({ path, label, icon }) => html`
           <a href="#/${path}" aria-current=${path === current ? 'page' : undefined}><${Icon} name=${icon} />${label}</a>`)}
       </nav>
       <footer>

@@ -1,7 +1,8 @@
 import { html, useEffect, useErrorBoundary, useState } from '../lib/preact.js';
 import { match } from '../lib/router.js';
 import { ROUTES } from '../routes.js';
-import { Empty, Failure, Loaded, Loading } from '../ui/states.js';
+import { PageHeader } from '../ui/page.js';
+import { Empty, Failure, Loaded, Loading, NotFound } from '../ui/states.js';
 
 const MISSING = {
   worker: html`
@@ -24,7 +25,7 @@ function Page({ route, names, node }) {
   useEffect(() => {
     route.page().then(loaded => setLoaded({ module: loaded }), failure => {
       reportError(failure);
-      setLoaded({ error: failure });
+      setLoaded({ error: new Error('The page\'s files could not be loaded: check that the server is running', { cause: failure }) });
     });
   }, [route]);
   if (!node.data) return html`<${Loaded} poll=${node} />`;
@@ -40,6 +41,8 @@ function Page({ route, names, node }) {
  */
 export function Outlet({ segments, node }) {
   const route = ROUTES.find(each => match(each.path, segments));
-  if (!route) return html`<${Empty} icon="search" title="There is no such page">Check the address, or choose a page in the navigation.<//>`;
+  if (!route) {
+    return html`<${PageHeader} title="Not found" /><${NotFound} title="There is no such page">Check the address, or choose a page in the navigation.<//>`;
+  }
   return html`<${Page} route=${route} names=${match(route.path, segments)} node=${node} />`;
 }

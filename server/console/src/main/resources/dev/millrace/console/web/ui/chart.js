@@ -10,7 +10,7 @@ import { Failure } from './states.js';
 /** The number of --series-N tokens. */
 const COLORS = 6;
 
-const CHARACTER_PIXELS = 7;
+const CHARACTER_PIXELS = 6.5;
 
 async function loadLibrary() {
   const [module] = await Promise.all([import('../vendor/uplot.js'), loadStyles(import.meta.resolve('../vendor/uplot.css'))]);
@@ -27,6 +27,9 @@ function color(element, token) {
   return getComputedStyle(element).outlineColor;
 }
 
+/** @param {InstanceType<Library>} plot */
+const isFlat = plot => plot.series.slice(1).every(({ min, max }) => !min && !max);
+
 /**
  * @param {HTMLElement} element
  * @param {string[]} labels
@@ -39,14 +42,16 @@ function options(element, labels, formatValue, height) {
   return {
     width: element.clientWidth,
     height,
-    padding: [8, 20, 0, 0],
+    padding: [8, 14, 0, 0],
     cursor: { y: false, drag: { x: false, y: false } },
     scales: { y: { range: (_, min, max) => [Math.min(0, min), max > 0 ? max * 1.1 : 1] } },
     axes: [
-      { ...axis, size: 24, space: 80, grid: { show: false },
+      { ...axis, size: 22, space: (_, _axis, min, max) => max - min < 180 ? 80 : 48, grid: { show: false },
         values: (_, ticks, _axis, _space, step) => ticks.map(s => format.time(s * 1000).slice(step < 86_400 ? 11 : 5, step < 60 ? 19 : 16)) },
-      { ...axis, grid: { stroke: color(element, '--border'), width: 1 }, values: (_, ticks) => ticks.map(formatValue),
-        size: (_, values) => 12 + CHARACTER_PIXELS * Math.max(2, ...(values ?? []).map(each => each.length)) },
+      { ...axis, grid: { stroke: color(element, '--border'), width: 1 }, space: 24,
+        // A chart of zeros has no scale.
+        values: (plot, ticks) => ticks.map(tick => tick && isFlat(plot) ? '' : formatValue(tick)),
+        size: (_, values) => 10 + CHARACTER_PIXELS * Math.max(2, ...(values ?? []).map(each => each.length)) },
     ],
     series: [
       { label: 'Time', value: (_, s) => s === null ? format.UNKNOWN : format.time(s * 1000).slice(11) },
@@ -110,7 +115,7 @@ export function TimeChart({ label, timesMs, series, format: formatValue = format
   }, [plot, timesMs, series]);
 
   if (library.error) return html`<${Failure} error=${library.error} />`;
-  const style = { minHeight: `${height + 28}px` };
+  const style = { minHeight: `${height + 22}px` };
   return enough
     ? html`<div key="plot" class="chart" role="img" aria-label=${label} style=${style} ref=${box} />`
     : html`<div key="waiting" class="state" style=${style}>No figures yet</div>`;

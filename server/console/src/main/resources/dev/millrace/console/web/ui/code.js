@@ -70,5 +70,7 @@ export function JsonView({ value, text }) {
  * @param {{text: string}} props
  */
 export function Command({ text }) {
-  return html`<div class="command"><code>${text}</code><${CopyButton} text=${text} label="Copy the command" /></div>`;
+  // An option stays on one line with its value.
+  const parts = text.split(/(?<= )(--[a-z-]+(?: \w[^\s']*(?= |$))?)/).map((part, i) => i % 2 ? html`<span>${part}</span>` : part);
+  return html`<div class="command"><code>${parts}</code><${CopyButton} text=${text} label="Copy the command" /></div>`;
 }

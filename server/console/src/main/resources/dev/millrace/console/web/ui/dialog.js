@@ -53,12 +53,13 @@ export function Dialog({ title, size, transient = size === 'side', onClose, chil
 export function ActionDialog({ title, confirm, command, run, done, danger, typeToConfirm, disabled, size, onClose, children }) {
   const [{ running, error }, setState] = useState({ running: false, error: '' });
   const [typed, setTyped] = useState('');
-  const blocked = running || disabled || (typeToConfirm !== undefined && typed !== typeToConfirm);
+  // A disabled button would lose the focus, so a running action leaves it enabled.
+  const blocked = disabled || (typeToConfirm !== undefined && typed !== typeToConfirm);
   /** @param {Event} event */
   async function submit(event) {
     event.preventDefault();
     event.stopPropagation(); // The dialog may be drawn within another form.
-    if (blocked) return;
+    if (blocked || running) return;
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
     setState({ running: true, error: '' });
     try {
@@ -73,14 +74,16 @@ export function ActionDialog({ title, confirm, command, run, done, danger, typeT
   }
   return html`
     <${Dialog} title=${title} size=${size} onClose=${onClose}>
-      <form class="stack" onSubmit=${submit}>
-        ${children && html`<div class="stack">${children}</div>`}
-        ${typeToConfirm !== undefined && html`<${TextField} label="Type the name to confirm" placeholder=${typeToConfirm} value=${typed} onChange=${setTyped} />`}
-        <div><p class="caption">The same on the command line</p><${Command} text=${command} /></div>
-        ${error && html`<${Notice} tone="bad">${error}<//>`}
+      <form class="action" onSubmit=${submit}>
+        <div class="stack">
+          ${children}
+          ${typeToConfirm !== undefined && html`<${TextField} label="Type the name to confirm" placeholder=${typeToConfirm} value=${typed} onChange=${setTyped} />`}
+          <div><p class="caption">The same on the command line</p><${Command} text=${command} /></div>
+        </div>
         <footer class="row">
+          ${error && html`<${Notice} tone="bad">${error}<//>`}
           <${Button} data-focus=${danger ? '' : undefined} onClick=${onClose}>Cancel<//>
-          <${Button} type="submit" data-focus="" kind=${danger ? 'danger' : 'primary'} disabled=${blocked}>
+          <${Button} type="submit" data-focus="" kind=${danger ? 'danger' : 'primary'} disabled=${blocked} aria-disabled=${running || undefined}>
             ${running && html`<span class="spinner" />`}${confirm}
           <//>
         </footer>

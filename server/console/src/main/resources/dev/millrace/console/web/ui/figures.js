@@ -4,6 +4,8 @@ import { html } from '../lib/preact.js';
 
 /** @typedef {import('../lib/preact.js').Children} Children */
 
+const UNBROKEN_MAX = 16;
+
 /**
  * Returns a value in a form that Preact draws. It would leave out booleans and exact numbers.
  * @param {any} value
@@ -14,6 +16,14 @@ export function shown(value) {
   return value instanceof ExactNumber || typeof value === 'boolean' ? String(value) : value;
 }
 
+/**
+ * Lets a long name continue on the next line after a dot, an underscore or a slash.
+ * @param {string} name
+ */
+export function breakable(name) {
+  return name.length < UNBROKEN_MAX ? name : name.split(/(?<=[._/])/).map((part, i) => [i > 0 && html`<wbr />`, part]);
+}
+
 /** @param {{children?: Children}} props */
 export function Tiles({ children }) {
   return html`<dl class="tiles">${children}</dl>`;
@@ -21,27 +31,14 @@ export function Tiles({ children }) {
 
 /**
  * A figure within {@link Tiles}.
- * @param {{label: string, value: unknown, hint?: Children, tone?: 'good' | 'warn' | 'bad', trend?: (number | null)[]}} props
+ * @param {{label: string, value: unknown, hint?: Children, tone?: 'good' | 'warn' | 'bad'}} props
  */
-export function Tile({ label, value, hint, tone, trend }) {
+export function Tile({ label, value, hint, tone }) {
   return html`
     <div class="tile ${tone ?? ''}">
       <dt>${label}</dt>
-      <dd><span class="tile-value">${shown(value)}</span>${trend && html`<${Sparkline} values=${trend} />`}</dd>
-      ${hint && html`<dd class="muted small">${hint}</dd>`}
+      <dd><span class="tile-value">${shown(value)}</span>${hint && html`<span class="muted small">${hint}</span>`}</dd>
     </div>`;
-}
-
-/**
- * The course of a figure, from zero to its maximum. A null leaves a gap.
- * @param {{values: (number | null)[], width?: number, height?: number}} props
- */
-export function Sparkline({ values, width = 72, height = 20 }) {
-  const max = Math.max(...values.map(Number)) || 1;
-  const step = (width - 2) / Math.max(1, values.length - 1);
-  const line = values.map((value, i) => value === null ? ''
-    : `${i && values[i - 1] !== null ? 'L' : 'M'}${(1 + i * step).toFixed(1)} ${(height - 1 - (height - 2) * value / max).toFixed(1)}`);
-  return html`<svg class="sparkline" width=${width} height=${height} aria-hidden="true"><path d=${line.join('')} /></svg>`;
 }
 
 /**

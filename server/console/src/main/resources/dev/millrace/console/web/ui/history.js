@@ -23,8 +23,8 @@ const NODE = [
 /** @type {Chart[]} */
 const CONNECTOR = [
   { title: 'Rate', format: format.rate, lines: { rate: 'Records' } },
-  { title: 'Lag', format: format.compact, lines: { lag: 'Records' } },
-  { title: 'Errors', format: format.compact, lines: { errors: 'Failed records' } },
+  { title: 'Lag', format: format.compact, lines: { lag: 'Records behind' } },
+  { title: 'Failed records', format: format.compact, lines: { errors: 'Since the start' } },
 ];
 
 /**
@@ -36,7 +36,7 @@ function History({ charts, connector, height }) {
   /** @param {Figures} figures */
   function draw({ timesMs, series }) {
     if (timesMs.length < 2) return html`<${Empty} title="No figures yet">The charts begin within ten seconds.<//>`;
-    return html`<div class="grid">${charts.map(chart => {
+    return html`<div class="charts">${charts.map(chart => {
       const lines = Object.entries(chart.lines).flatMap(([name, label]) => {
         const values = series[name];
         return values ? [{ label, values }] : [];

@@ -1,5 +1,6 @@
-import { html, useEffect } from '../lib/preact.js';
+import { html, useEffect, useId, useLayoutEffect, useRef } from '../lib/preact.js';
 import { href, useLocation } from '../lib/router.js';
+import { breakable } from './figures.js';
 
 /** @typedef {import('../lib/preact.js').Children} Children */
 
@@ -18,13 +19,13 @@ export function PageHeader({ title, crumbs = [], status, subtitle, children }) {
   }, [title]);
   return html`
     <header class="page-header">
-      <div class="page-heading">
+      <div class="row page-heading">
         ${crumbs.length > 0 && html`
           <nav class="crumbs" aria-label="Breadcrumbs">${crumbs.map(crumb => html`<a href=${crumb.href}>${crumb.label}</a>`)}</nav>`}
-        <div class="row"><h1>${title}</h1>${status}</div>
-        ${subtitle && html`<p class="muted">${subtitle}</p>`}
+        <h1>${breakable(title)}</h1>${status}
       </div>
-      ${children && html`<div class="row">${children}</div>`}
+      ${subtitle && html`<p class="muted">${subtitle}</p>`}
+      ${children && html`<div class="row page-actions">${children}</div>`}
     </header>`;
 }
 
@@ -41,18 +42,37 @@ export function Section({ title, hint, actions, card, children }) {
 }
 
 /**
+ * Moves the focus between tabs. Enter opens one, as it does any link.
+ * @param {KeyboardEvent & {currentTarget: HTMLElement, target: HTMLAnchorElement}} event
+ */
+function moveFocus(event) {
+  const links = [...event.currentTarget.querySelectorAll('a')];
+  const at = links.indexOf(event.target);
+  const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % links.length, Home: 0, End: -1 }[event.key];
+  if (to === undefined || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  links.at(to)?.focus();
+}
+
+/**
  * Tabs, and the content of the one in the address. A change of the tab drops the rest of the query.
  * @param {{tabs: {id: string, label: string, count?: Children, render: () => Children}[]}} props the first is the default
  */
 export function Tabs({ tabs }) {
   const { segments, query } = useLocation();
   const current = tabs.find(tab => tab.id === query.tab) ?? tabs[0];
+  const id = useId();
+  const list = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  }, [current.id]);
   return html`
-    <nav class="tabs" aria-label="Tabs">
+    <div ref=${list} class="tabs" role="tablist" onKeyDown=${moveFocus}>
       ${tabs.map((tab, i) => html`
-        <a key=${tab.id} href=${href(segments, { tab: i ? tab.id : null })} aria-current=${tab === current ? 'page' : undefined}>
+        <a key=${tab.id} id="${id}-${tab.id}" role="tab" aria-selected=${tab === current} tabindex=${tab === current ? 0 : -1}
+            href=${href(segments, { tab: i ? tab.id : null })}>
           ${tab.label}${tab.count !== undefined && html`<span class="count">${tab.count}</span>`}
         </a>`)}
-    </nav>
-    <div key=${current.id} class="stack">${current.render()}</div>`;
+    </div>
+    <div key=${current.id} class="stack" role="tabpanel" aria-labelledby="${id}-${current.id}">${current.render()}</div>`;
 }

@@ -18,6 +18,9 @@ import { Table } from './table.js';
 
 const PAGE_ROWS = 50;
 
+/** A shorter list in the page has no search. */
+const SEARCHED_ROWS_MIN = 10;
+
 /**
  * Keeps the search, the order and the page in the address.
  * @param {{sort?: string, prefix?: string}} props
@@ -36,11 +39,12 @@ function useListState({ sort, prefix = '' }) {
 
 /** @typedef {ReturnType<typeof useListState>} ListState */
 
-/** @param {{state: ListState, label: string, toolbar?: Children, children?: Children}} props */
-function Toolbar({ state, label, toolbar, children }) {
-  return html`
+/** @param {{state: ListState, label: string, searchable?: boolean, toolbar?: Children, children?: Children}} props */
+function Toolbar({ state, label, searchable = true, toolbar, children }) {
+  return (searchable || toolbar) && html`
     <div class="row toolbar">
-      <${SearchBox} label="Search ${label.toLowerCase()}" value=${state.search} onChange=${(/** @type {string} */ q) => state.set('q', q)} />
+      ${searchable && html`
+        <${SearchBox} label="Search ${label.toLowerCase()}" value=${state.search} onChange=${(/** @type {string} */ q) => state.set('q', q)} />`}
       ${toolbar}${children}
     </div>`;
 }
@@ -96,7 +100,7 @@ const compare = (a, b) => [a, b].some(each => typeof each === 'number' || each i
  * @template {Record<string, any>} R
  * @param {ListProps<R> & {rows: R[], searchable?: boolean}} props
  */
-export function LocalTable({ rows, ...table }) {
+export function LocalTable({ rows, searchable = rows.length >= SEARCHED_ROWS_MIN, ...table }) {
   const state = useListState(table);
   const search = state.search.toLowerCase();
   const found = rows.filter(row => !search
@@ -107,7 +111,7 @@ export function LocalTable({ rows, ...table }) {
   }
   return html`
     <div class="list">
-      ${table.searchable !== false && html`<${Toolbar} state=${state} label=${table.label} toolbar=${table.toolbar} />`}
+      <${Toolbar} state=${state} label=${table.label} searchable=${searchable || search !== ''} toolbar=${table.toolbar} />
       <${Rows} state=${state} total=${found.length} items=${found.slice(state.offset, state.offset + PAGE_ROWS)} table=${table} />
     </div>`;
 }

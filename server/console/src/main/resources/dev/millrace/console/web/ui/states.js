@@ -1,6 +1,8 @@
 import { ApiError, messageOf } from '../lib/api.js';
 import * as format from '../lib/format.js';
 import { html } from '../lib/preact.js';
+import { currentLocation } from '../lib/router.js';
+import { SECTIONS } from '../routes.js';
 import { Button } from './button.js';
 import { Icon } from './icon.js';
 
@@ -19,15 +21,26 @@ export function Loading({ label = 'Loading…' }) {
   return html`<div class="state loading" role="status"><span class="spinner" />${label}</div>`;
 }
 
+/**
+ * Says that the address names nothing, and leads to the list of its section.
+ * @param {{title?: string, children?: Children}} props
+ */
+export function NotFound({ title = 'Not found', children }) {
+  const { path, label } = SECTIONS.find(section => section.path === currentLocation().segments[0]) ?? SECTIONS[0];
+  return html`
+    <div class="state failure" role="alert">
+      <${Icon} name="search" /><h2>${title}</h2>${children && html`<div>${children}</div>`}
+      <${Button} href="#/${path}">All ${label.toLowerCase()}<//>
+    </div>`;
+}
+
 /** @param {{error: unknown, retry?: () => void}} props */
 export function Failure({ error, retry }) {
-  const missing = error instanceof ApiError && error.status === 404;
+  if (error instanceof ApiError && error.status === 404) return html`<${NotFound}>${error.message}<//>`;
   return html`
-    <div class="state failure ${missing ? '' : 'bad'}" role="alert">
-      <${Icon} name=${missing ? 'search' : 'warning'} />
-      <h2>${missing ? 'Not found' : 'This could not be loaded'}</h2>
-      <div>${messageOf(error)}</div>
-      ${retry && !missing && html`<${Button} icon="refresh" onClick=${retry}>Try again<//>`}
+    <div class="state failure bad" role="alert">
+      <${Icon} name="warning" /><h2>This could not be loaded</h2><div>${messageOf(error)}</div>
+      ${retry && html`<${Button} icon="refresh" onClick=${retry}>Try again<//>`}
     </div>`;
 }
 
@@ -49,8 +62,12 @@ export function Loaded({ poll, children }) {
   if (poll.data === undefined) {
     return poll.error ? html`<${Failure} error=${poll.error} retry=${poll.refresh} />` : html`<${Loading} />`;
   }
+  const unreachable = poll.error instanceof ApiError && poll.error.status === 0;
   return [
-    poll.error ? html`<${Notice} tone="warn">Last updated ${format.ago(poll.updatedMs)}. ${messageOf(poll.error)}<//>` : null,
+    poll.error ? html`
+      <div class=${unreachable ? 'unreachable' : undefined}>
+        <${Notice} tone="warn"><strong>Last updated ${format.time(poll.updatedMs)}.</strong> ${messageOf(poll.error)}<//>
+      </div>` : null,
     children(poll.data),
   ];
 }

@@ -1,4 +1,4 @@
-import { html, useLayoutEffect, useState } from '../lib/preact.js';
+import { html, useLayoutEffect, useRef, useState } from '../lib/preact.js';
 import { Icon } from './icon.js';
 
 const SHOWN_MS = { good: 5000, bad: 12_000 };
@@ -20,14 +20,18 @@ export function toast(text, tone = 'good') {
 /** Draws the toasts. The frame has the only one. */
 export function Toasts() {
   const [toasts, setToasts] = useState(/** @type {Toast[]} */ ([]));
+  const box = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
     show = added => {
+      // The popover that is shown last lies above an open dialog.
+      box.current?.togglePopover(false);
+      box.current?.togglePopover(true);
       setToasts(all => [...all, added]);
       setTimeout(() => setToasts(all => all.filter(each => each !== added)), SHOWN_MS[added.tone]);
     };
   }, []);
   return html`
-    <div class="toasts" role="status">
+    <div ref=${box} class="toasts" popover="manual" role="status">
       ${toasts.map(each => html`
         <div key=${each} class="toast ${each.tone}"><${Icon} name=${each.tone === 'good' ? 'check' : 'warning'} /><span>${each.text}</span></div>`)}
     </div>`;

@@ -1,4 +1,4 @@
-import { Badge, format, html, LocalTable } from '../../ui/index.js';
+import { Badge, breakable, format, html, LocalTable } from '../../ui/index.js';
 
 /** @typedef {{name: string, value: string | null, changed: boolean, inherited: string | null, description: string | null}} Setting */
 
@@ -20,11 +20,11 @@ export function inWords(name, value) {
 export function SettingsTable({ settings, action }) {
   /** @type {import('../../ui/table.js').Column<Setting>[]} */
   const columns = [
-    { key: 'name', label: 'Setting', class: 'breaks', render: ({ name, description }) => html`<span class="mono" title=${description}>${name}</span>` },
+    { key: 'name', label: 'Setting', class: 'breaks', render: ({ name, description }) => html`<span class="mono" title=${description}>${breakable(name)}</span>` },
     { key: 'value', label: 'Value', class: 'breaks', render: ({ name, value }) => value
-      ? html`<span class="mono">${value}</span> <span class="faint nowrap">${inWords(name, value)}</span>` : null },
-    { key: 'changed', label: 'Origin', secondary: true, render: ({ changed, inherited }) => changed
-      ? html`<${Badge} tone="info">Changed<//> ${inherited && html`<span class="faint">from <span class="mono">${inherited}</span></span>`}`
+      ? html`<span class="mono">${breakable(value)}</span> <span class="in-words">${inWords(name, value)}</span>` : null },
+    { key: 'changed', label: 'Origin', secondary: true, render: ({ changed, value, inherited }) => changed
+      ? html`<${Badge} tone="info">Changed<//> ${inherited && inherited !== value && html`<span class="faint">from <span class="mono">${inherited}</span></span>`}`
       : html`<span class="faint">Default</span>` },
     ...action ? [{ key: 'action', label: '', numeric: true, render: action }] : [],
   ];

@@ -1,4 +1,4 @@
-import { command, format, href, html, loadStyles, useApi } from '../../ui/index.js';
+import { breakable, command, format, href, html, loadStyles, useApi } from '../../ui/index.js';
 
 await loadStyles(import.meta.resolve('./cluster.css'));
 
@@ -32,21 +32,11 @@ export function Freshness({ listed = 0, measured = 0, ageMs }) {
     : html`<span class="freshness">Figures are up to ${format.duration(Math.ceil(ageMs / 1000) * 1000)} old</span>`;
 }
 
-/**
- * Returns the column of a figure.
- * @param {string} key also the name for sorting
- * @param {string} label
- * @param {(value: any) => string} text
- * @param {{property?: string, secondary?: boolean}} [options] property is the row's, if it differs from the key
- * @returns {import('../../ui/table.js').Column<any>}
- */
-export function figure(key, label, text, { property = key, secondary } = {}) {
-  return { key, label, secondary, numeric: true, sortable: true,
-    render: row => Number(row[property]) ? text(row[property]) : html`<span class="faint">${text(row[property])}</span>` };
-}
-
 /** @type {(section: string, name: unknown, query?: import('../../lib/api.js').Query) => unknown} */
-export const link = (section, name, query) => html`<a href=${href([section, name], query)}>${name === '' ? '(no name)' : name}</a>`;
+export const link = (section, name, query) => html`<a href=${href([section, name], query)}>${name === '' ? '(no name)' : breakable(String(name))}</a>`;
+
+/** @param {number} id */
+export const nodeLink = id => html`<a class="nowrap" href=${href(['nodes', id])}>Node ${id}</a>`;
 
 /**
  * The brokers that hold a partition. Those that are out of sync are marked.

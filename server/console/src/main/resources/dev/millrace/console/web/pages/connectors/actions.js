@@ -92,7 +92,9 @@ export function Actions({ state = '', ...subject }) {
   const parts = subject.parts ?? [{ name: subject.name, state }];
   const verbs = /** @type {Verb[]} */ (Object.keys(VERBS))
     .filter(verb => parts.some(part => fits(verb, part)) && !(subject.ofRun && ENDING.includes(verb)));
+  // Resume takes the place of Pause, and so keeps the focus.
+  const keyOf = (/** @type {Verb} */ verb) => verb === 'resume' && !verbs.includes('pause') ? 'pause' : verb;
   return html`
-    ${verbs.map(verb => html`<${Button} key=${verb} icon=${VERBS[verb].icon} onClick=${() => setOpen(verb)}>${VERBS[verb].label}<//>`)}
+    ${verbs.map(verb => html`<${Button} key=${keyOf(verb)} icon=${VERBS[verb].icon} onClick=${() => setOpen(verb)}>${VERBS[verb].label}<//>`)}
     ${open && html`<${VerbDialog} ...${subject} parts=${parts} verb=${open} onClose=${() => setOpen(null)} />`}`;
 }

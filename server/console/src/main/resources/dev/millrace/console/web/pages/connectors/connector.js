@@ -6,7 +6,7 @@ import { Missing } from './missing.js';
 import { Offsets } from './offsets.js';
 import { Overview } from './overview.js';
 import { Settings } from './settings.js';
-import { CRUMBS, shortName } from './shared.js';
+import { CRUMBS, pluginLabel } from './shared.js';
 
 /** @typedef {import('./shared.js').Details} Details */
 
@@ -32,7 +32,7 @@ export default function Connector({ name }) {
     if (row?.type === 'job') navigate(href(['jobs', name]), { replace: true });
   }, [row?.type]);
   const subtitle = row && html`
-    ${shortName(row.plugin)}${row.deployment && html`, part of <a href=${href(['pipelines', row.deployment])}>${row.deployment}</a>`}`;
+    ${pluginLabel(row.plugin)}${row.deployment && html` · part of <a href=${href(['pipelines', row.deployment])}>${row.deployment}</a>`}`;
   return html`
     <${PageHeader} title=${name} crumbs=${CRUMBS} subtitle=${subtitle} status=${row && html`<${Status} state=${row.state} />`}>
       ${row && html`

@@ -1,5 +1,5 @@
 import {
-  api, Badge, Button, Checkbox, command, Empty, format, html, Loaded, path, Section, usePoll, useState,
+  api, Button, Checkbox, command, Empty, format, html, Loaded, path, Section, usePoll, useState,
 } from '../../ui/index.js';
 import { ChangeView, Diff } from './diff.js';
 import { RolloutDialog } from './rollout.js';
@@ -47,13 +47,11 @@ function RollbackDialog({ name, kind, number, onClose }) {
 function EntryView({ entry, kind, onRollback }) {
   const cause = entry.action ?? entry.cause ?? '';
   const hint = html`
-    <span class="row">
-      <${Badge} tone=${cause === 'DELETE' ? 'bad' : 'neutral'}>${CAUSES[cause] ?? cause}${entry.restored && ` to ${entry.restored}`}<//>
-      <span title=${format.ago(entry.timeMs)}>${format.time(entry.timeMs)}</span>
-    </span>`;
+    <span class=${cause === 'DELETE' ? 'toned bad' : undefined}>${CAUSES[cause] ?? cause}${entry.restored && ` to ${entry.restored}`}</span>
+    ${' · '}<span class="nowrap" title=${format.ago(entry.timeMs)}>${format.time(entry.timeMs)}</span>`;
   // A pipeline's deletion has no parts to return to, while that of a connector has its last config.
   const button = !(kind === 'pipeline' && cause === 'DELETE') && html`
-    <${Button} icon="undo" label="Roll back to ${nounOf(kind)} ${entry.number}" onClick=${onRollback}>
+    <${Button} kind="quiet" icon="undo" label="Roll back to ${nounOf(kind)} ${entry.number}" onClick=${onRollback}>
       ${cause === 'DELETE' ? 'Restore' : 'Roll back'}
     <//>`;
   return html`

@@ -9,7 +9,7 @@ export default function Connectors() {
   if (query.new) return html`<${NewConnector} plugin=${query.plugin} />`;
   const type = query.type ?? '';
   const empty = html`
-    <${Empty} icon="connector" title="No ${type || 'connector'}s">
+    <${Empty} icon="connector" title="No ${type || 'connector'}s yet">
       Create one here, or deploy a pipeline.<${Command} text=${command('apply', ['pipeline.yaml'])} />
     <//>`;
   const toolbar = html`

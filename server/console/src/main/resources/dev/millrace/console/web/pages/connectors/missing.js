@@ -1,4 +1,4 @@
-import { Button, Empty, href, html, Loading, Notice, path, useApi } from '../../ui/index.js';
+import { html, Loading, NotFound, Notice, path, useApi } from '../../ui/index.js';
 import { History } from './history.js';
 
 /**
@@ -9,5 +9,5 @@ export function Missing({ name, kind = 'connector' }) {
   const { data, loading } = useApi(path`/deploy/connectors/${name}/history`, {}, { intervalMs: 0 });
   if (loading) return html`<${Loading} />`;
   return data ? html`<${Notice}>This ${kind} is deleted. Its history can restore it.<//><${History} name=${name} kind=${kind} />` : html`
-    <${Empty} icon="search" title="There is no such ${kind}"><${Button} href=${href([`${kind}s`])}>All ${kind}s<//><//>`;
+    <${NotFound} title="There is no such ${kind}" />`;
 }

@@ -1,34 +1,38 @@
-import { Command, command, href, html, Loaded, navigate, PageHeader, Section, useApi } from '../../ui/index.js';
+import { breakable, Command, command, href, html, Icon, Loaded, navigate, PageHeader, Section, useApi } from '../../ui/index.js';
 import { Editor } from './form/editor.js';
-import { CRUMBS, shortName } from './shared.js';
+import { CRUMBS, pluginLabel } from './shared.js';
 
-/** @typedef {{class: string, type: string}} Plugin */
+/** @typedef {{class: string, type: 'source' | 'sink'}} Plugin */
+
+/** Confluent's plugins, and the bundled ones that take their names and settings. */
+const CONFLUENT = /\.confluent\./;
 
 const KINDS = [
-  { type: 'source', title: 'Sources', hint: 'Read a system into topics' },
-  { type: 'sink', title: 'Sinks', hint: 'Write topics to a system' },
+  { id: 'source', title: 'Sources', hint: 'Read a system into topics' },
+  { id: 'sink', title: 'Sinks', hint: 'Write topics to a system' },
+  { id: 'confluent', title: 'With Confluent\'s settings', hint: 'For configs that you bring along' },
 ];
+
+/** @param {Plugin} plugin */
+function choice({ class: name, type }) {
+  return html`
+    <a class="card" href=${href(['connectors'], { new: 1, plugin: name })} title=${name}>
+      <${Icon} name=${type} /><strong>${pluginLabel(name)}</strong><span class="muted small">${breakable(name.replace(/\.?[^.]*$/, ''))}</span>
+    </a>`;
+}
 
 /** @param {Plugin[]} plugins one for each version */
 function choices(plugins) {
-  return KINDS.map(({ type, title, hint }) => {
-    const classes = [...new Set(plugins.filter(plugin => plugin.type === type).map(plugin => plugin.class))].sort();
-    return classes.length > 0 && html`
-      <${Section} title=${title} hint=${hint}>
-        <div class="plugins">
-          ${classes.map(name => html`
-            <a class="card" href=${href(['connectors'], { new: 1, plugin: name })} aria-label=${name}>
-              <strong>${shortName(name)}</strong><span class="muted small">${name.replace(/\.?[^.]*$/, '')}</span>
-            </a>`)}
-        </div>
-      <//>`;
-  });
+  const distinct = [...new Map(plugins.map(plugin => [plugin.class, plugin])).values()].sort((a, b) => a.class.localeCompare(b.class));
+  const byKind = Map.groupBy(distinct, plugin => CONFLUENT.test(plugin.class) ? 'confluent' : String(plugin.type));
+  return KINDS.map(({ id, title, hint }) => byKind.has(id) && html`
+    <${Section} title=${title} hint=${hint}><div class="plugins">${byKind.get(id)?.map(choice)}</div><//>`);
 }
 
 function PluginChoice() {
   const plugins = useApi('/connector-plugins', {}, { intervalMs: 0 });
   return html`
-    <${PageHeader} title="New connector" crumbs=${CRUMBS} subtitle="Choose its plugin." />
+    <${PageHeader} title="New connector" crumbs=${CRUMBS} />
     <${Loaded} poll=${plugins}>${choices}<//>
     <${Section} title="Other plugins" hint="Install one on each worker, and restart it">
       <${Command} text=${command('plugin install', ['GROUP:ARTIFACT:VERSION'], {}, { via: 'none' })} />
@@ -43,7 +47,7 @@ export function NewConnector({ plugin }) {
   if (!plugin) return html`<${PluginChoice} />`;
   const back = href(['connectors'], { new: 1 });
   return html`
-    <${PageHeader} title="New ${shortName(plugin)}" crumbs=${[...CRUMBS, { label: 'New connector', href: back }]} subtitle=${plugin} />
+    <${PageHeader} title=${pluginLabel(plugin)} crumbs=${[...CRUMBS, { label: 'New connector', href: back }]} subtitle=${plugin} />
     <${Editor} key=${plugin} plugin=${plugin} onCancel=${() => navigate(back)}
       onApplied=${(/** @type {string} */ name) => navigate(href(['connectors', name]))} />`;
 }

@@ -79,7 +79,7 @@ function usePartitionChoice({ sink, rows }) {
     request: { topics: topic ? [topic] : [], partitions: partition ? [Number(partition)] : [] },
     options: { topic: topic || null, partition: partition || null },
     fields: sink && html`
-      <div class="grid">
+      <div class="fields-row">
         <${SelectField} label="Topic" value=${topic} options=${[all, ...topics]} onChange=${chooseTopic} />
         <${SelectField} label="Partition" value=${partition} options=${[all, ...numbers]} onChange=${setPartition} />
       </div>`,

@@ -1,5 +1,5 @@
 import {
-  api, Button, Empty, ExactNumber, format, html, Loaded, LocalTable, path, Section, Table, useApi, usePoll, useState,
+  Button, Empty, ExactNumber, figure, format, html, Loaded, LocalTable, path, Section, Table, useApi, useState,
 } from '../../ui/index.js';
 import { EditDialog, MoveDialog, ResetDialog, UndoDialog } from './offset-dialogs.js';
 
@@ -12,12 +12,12 @@ import { EditDialog, MoveDialog, ResetDialog, UndoDialog } from './offset-dialog
 const OF_SINK = [
   { key: 'partition', label: 'Partition', sortable: true },
   { key: 'offset', label: 'Offset', numeric: true, render: row => /^\d+$/.test(row.offset) ? format.number(new ExactNumber(row.offset)) : row.offset },
-  { key: 'start', label: 'Start', numeric: true, secondary: true, render: row => format.number(row.start) },
-  { key: 'end', label: 'End', numeric: true, secondary: true, render: row => format.number(row.end) },
-  { key: 'lag', label: 'Lag', numeric: true, sortable: true, render: row => format.number(row.lag) },
+  figure('start', 'Start', format.number, { secondary: true }),
+  figure('end', 'End', format.number, { secondary: true }),
+  figure('lag', 'Lag', format.number),
 ];
 
-const OF_SOURCE = [{ key: 'partition', label: 'Partition' }, { key: 'offset', label: 'Offset' }];
+const OF_SOURCE = [{ key: 'partition', label: 'Partition', class: 'mono breaks' }, { key: 'offset', label: 'Offset', class: 'mono breaks' }];
 
 /** @param {{name: string, onUndo: (change: number) => void}} props */
 function Changes({ name, onUndo }) {
@@ -46,21 +46,19 @@ function Changes({ name, onUndo }) {
  * @param {{name: string}} props
  */
 export function Offsets({ name }) {
-  const poll = usePoll(async signal => await api.get('connectors/offsets', { query: { name }, signal }) ?? undefined, [name]);
+  const poll = useApi('connectors/offsets', { name }, { awaitsContent: true });
   const [open, setOpen] = useState(/** @type {{dialog: unknown, listing?: Listing, change?: number} | null} */ (null));
   /** @param {Listing} listing */
   function committed(listing) {
-    const actions = html`
+    const toolbar = html`
+      <span class="muted grow">Committed offsets</span>
       <${Button} icon="edit" onClick=${() => setOpen({ dialog: listing.sink ? MoveDialog : EditDialog, listing })}>
         ${listing.sink ? 'Move offsets' : 'Edit offsets'}
       <//>
-      <${Button} icon="trash" onClick=${() => setOpen({ dialog: ResetDialog, listing })}>Reset offsets<//>`;
+      <${Button} icon="undo" onClick=${() => setOpen({ dialog: ResetDialog, listing })}>Reset offsets<//>`;
     const empty = html`
       <${Empty} title="No offsets">${listing.sink ? 'None of the sink\'s topics exists.' : 'The source has committed none yet.'}<//>`;
-    return html`
-      <${Section} title="Committed offsets" actions=${actions}>
-        <${LocalTable} label="Partitions" columns=${listing.sink ? OF_SINK : OF_SOURCE} rows=${listing.rows} empty=${empty} />
-      <//>`;
+    return html`<${LocalTable} label="Partitions" columns=${listing.sink ? OF_SINK : OF_SOURCE} rows=${listing.rows} toolbar=${toolbar} empty=${empty} />`;
   }
   return html`
     <${Loaded} poll=${poll}>${committed}<//>

@@ -1,5 +1,5 @@
 import {
-  ActionButton, api, Code, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
+  ActionButton, api, breakable, Code, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
 
 /** @typedef {import('./shared.js').Details} Details */
@@ -96,28 +96,25 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
   ]);
   const recent = pastFailures.map(({ task, timeMs, worker, error }) =>
     ({ origin: `${format.time(timeMs)}, ${labelOf(task, nouns).toLowerCase()} on ${worker}`, text: error }));
+  const used = topics.length > 0 && html`
+    ${sink ? 'reading' : 'writing'} ${topics.map((topic, i) => html`${i > 0 && ', '}<a href=${href(['topics', topic])}>${breakable(topic)}</a>`)}`;
   return html`
     ${failures.map(({ task, cause, trace }) => html`
       <${Notice} key=${task} tone="bad">
         <strong>${labelOf(task, nouns)} has failed:</strong> ${cause}
         <details><summary>Stack trace</summary><${Code} text=${trace} /></details>
       <//>`)}
+    ${warnings.length > 0 && html`
+      <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}
     <${Tiles}>
       <${Tile} label="Rate" value=${format.rate(row.rate)} />
       ${(sink || job) && html`<${Tile} label="Lag" value=${format.number(row.lag)} />`}
-      <${Tile} label="Records" value=${format.number(sum(parts, ({ flow }) => flow.records))} hint="since the ${noun}s' start" />
+      <${Tile} label="Records" value=${format.number(sum(parts, ({ flow }) => flow.records))} hint="since the start" />
       ${job && html`<${JobTiles} parts=${parts} />`}
       <${Tile} label="Failed records" value=${format.number(row.failedRecords)} tone=${Number(row.failedRecords) ? 'warn' : undefined} />
       <${Tile} label="Running ${noun}s" value="${row.runningTasks} of ${row.tasks}" tone=${row.failedTasks ? 'bad' : undefined} />
     <//>
-    <${Findings} title="Warnings" hint="Since the last start" findings=${warnings} />
-    <div class="connector-charts"><${ConnectorHistory} name=${row.name} height=${120} /></div>
-    <${Section} title="${nouns.part}s"><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
-    ${!job && html`
-      <${Section} card title=${sink ? 'Input topics' : 'Output topics'}>
-        <div class="topic-links">
-          ${topics.length ? topics.map(topic => html`<a href=${href(['topics', topic])}>${topic}</a>`) : html`<span class="muted">None yet</span>`}
-        </div>
-      <//>`}
+    <${ConnectorHistory} name=${row.name} height=${120} />
+    <${Section} title="${nouns.part}s" hint=${!job && used}><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
     <${Findings} title="Recent failures" hint="Newest first" findings=${recent} />`;
 }

@@ -1,4 +1,4 @@
-import { Button, Command, command, href, html, navigate, Section, Table, useQuery } from '../../ui/index.js';
+import { breakable, Button, Command, command, href, html, LocalTable, navigate, useQuery } from '../../ui/index.js';
 import { Editor } from './form/editor.js';
 import { OwnerNotice } from './shared.js';
 
@@ -6,8 +6,8 @@ import { OwnerNotice } from './shared.js';
 
 /** @type {import('../../ui/table.js').Column<Setting>[]} */
 const COLUMNS = [
-  { key: 'name', label: 'Setting', render: ({ name }) => html`<code>${name}</code>` },
-  { key: 'value', label: 'Value', render: ({ value }) => html`<code class="setting-value">${value}</code>` },
+  { key: 'name', label: 'Setting', render: ({ name }) => html`<code>${breakable(name)}</code>` },
+  { key: 'value', label: 'Value', render: ({ value }) => html`<code class="setting-value">${breakable(value)}</code>` },
 ];
 
 /**
@@ -24,10 +24,8 @@ export function Settings({ details: { row: { name, plugin, deployment }, config 
         onApplied=${() => navigate(href(['connectors', name]))} />`;
   }
   const rows = Object.keys(config).sort().map(setting => ({ name: setting, value: config[setting] }));
-  const edit = html`<${Button} kind="primary" icon="edit" href=${link({ edit: 1 })}>Edit<//>`;
+  const toolbar = html`<span class="grow" /><${Button} kind="primary" icon="edit" href=${link({ edit: 1 })}>Edit<//>`;
   return html`
-    <${Section} title="Settings" hint="Secrets are hidden" actions=${edit}>
-      <${Table} label="Settings" columns=${COLUMNS} rows=${rows} />
-    <//>
-    <div><p class="caption">As a file</p><${Command} text=${command('export', [name])} /></div>`;
+    <${LocalTable} label="Settings" columns=${COLUMNS} rows=${rows} toolbar=${toolbar} />
+    <div><p class="caption">Secrets are hidden. The same as a file:</p><${Command} text=${command('export', [name])} /></div>`;
 }

@@ -53,6 +53,15 @@ export function shortName(className) {
 }
 
 /**
+ * Returns a plugin's name for a reader: JDBC sink for JdbcSinkConnector.
+ * @param {string} className
+ */
+export function pluginLabel(className) {
+  return shortName(className).replace(/^Confluent(?=.)/, '$& ').replace(/Csv|Jdbc/, name => name.toUpperCase())
+    .replace(/(?<=.)(Source|Sink)$/, type => ` ${type.toLowerCase()}`);
+}
+
+/**
  * Returns a value once it has stayed the same for a moment, as after typing.
  * @template T
  * @param {T} value

@@ -1,5 +1,5 @@
-import { format, href, html, PagedTable, Status, Tile, Tiles } from '../../ui/index.js';
-import { shortName } from './shared.js';
+import { breakable, figure, format, href, html, PagedTable, Status, Tile, Tiles } from '../../ui/index.js';
+import { pluginLabel } from './shared.js';
 
 /** @typedef {import('./shared.js').Row} Row */
 /** @typedef {{all: number, running: number, failed: number, resting: number}} Counts */
@@ -13,12 +13,12 @@ function errors({ failedRecords, warnings }) {
 /** @type {import('../../ui/table.js').Column<Row>[]} */
 const COLUMNS = [
   {
-    key: 'name', label: 'Name', sortable: true, render: row => html`
-      <a class="connector-name" href=${href([row.type === 'job' ? 'jobs' : 'connectors', row.name])}>${row.name}</a>
-      ${row.error && html`<span class="connector-error small toned bad">${row.error}</span>`}`,
+    key: 'name', label: 'Name', sortable: true, class: 'breaks', render: row => html`
+      <a href=${href([row.type === 'job' ? 'jobs' : 'connectors', row.name])}>${breakable(row.name)}</a>
+      ${row.error && html`<span class="clamp small toned bad">${row.error}</span>`}`,
   },
   { key: 'state', label: 'State', sortable: true, render: row => html`<${Status} state=${row.state} />` },
-  { key: 'plugin', label: 'Plugin', sortable: true, secondary: true, render: row => html`<span class="muted">${shortName(row.plugin)}</span>` },
+  { key: 'plugin', label: 'Plugin', sortable: true, secondary: true, class: 'muted nowrap', render: row => pluginLabel(row.plugin) },
   {
     key: 'deployment', label: 'Pipeline', sortable: true, secondary: true,
     render: row => row.deployment && html`<a href=${href(['pipelines', row.deployment])}>${row.deployment}</a>`,
@@ -28,8 +28,8 @@ const COLUMNS = [
       ? html`<span class="toned bad">${row.failedTasks} of ${row.tasks} failed</span>`
       : row.runningTasks === row.tasks ? row.tasks : `${row.runningTasks} of ${row.tasks}`,
   },
-  { key: 'rate', label: 'Rate', numeric: true, sortable: true, secondary: true, render: row => format.rate(row.rate) },
-  { key: 'lag', label: 'Lag', numeric: true, sortable: true, render: row => row.lag === null ? null : format.number(row.lag) },
+  figure('rate', 'Rate', format.rate, { secondary: true }),
+  figure('lag', 'Lag', format.number),
   { key: 'errors', label: 'Errors', numeric: true, sortable: true, secondary: true, render: errors },
 ];
 

@@ -1,7 +1,7 @@
 import {
-  ActionButton, api, Empty, format, href, html, Loaded, LocalTable, navigate, PageHeader, Status, Tabs, Tile, Tiles,
+  ActionButton, api, Empty, figure, format, href, html, Loaded, LocalTable, navigate, PageHeader, Status, Tabs, Tile, Tiles,
 } from '../../ui/index.js';
-import { brokerCommand, figure, link, useSnapshot } from '../cluster/shared.js';
+import { brokerCommand, link, nodeLink, useSnapshot } from '../cluster/shared.js';
 import { HasMembers, ResetOffsets } from './reset.js';
 import { protocolOf } from './table.js';
 
@@ -43,13 +43,13 @@ function DeleteGroup({ group: { name, members } }) {
 }
 
 /** @param {Details} details */
-function Contents({ group, coordinator, assignor, members, partitions }) {
+function Contents({ group, members, partitions }) {
   return html`
     <${Tiles}>
       <${Tile} label="Lag" value=${format.number(group.lag)} />
       <${Tile} label="Members" value=${format.number(members.length)} />
-      <${Tile} label="Protocol" value=${protocolOf(group)} hint=${assignor} />
-      <${Tile} label="Coordinator" value=${html`<a href=${href(['nodes', coordinator])}>Node ${coordinator}</a>`} />
+      <${Tile} label="Topics" value=${format.number(Object.keys(group.topics).length)} />
+      <${Tile} label="Partitions" value=${format.number(partitions.length)} />
     <//>
     <${Tabs} tabs=${[
       { id: 'offsets', label: 'Offsets', count: format.number(partitions.length), render: () => html`
@@ -61,12 +61,18 @@ function Contents({ group, coordinator, assignor, members, partitions }) {
     ]} />`;
 }
 
+/** @param {Details} details */
+function facts({ group, assignor, coordinator }) {
+  return html`Protocol ${protocolOf(group)}${assignor && ` · assignor ${assignor}`} · coordinator ${nodeLink(coordinator)}`;
+}
+
 /** @param {{name: string}} props */
 export default function Group({ name }) {
   const poll = useSnapshot('groups/details', { name });
   const group = poll.data?.value.group;
   return html`
-    <${PageHeader} title=${name} crumbs=${[{ label: 'Groups', href: href(['groups']) }]} status=${group && html`<${Status} state=${group.state} />`}>
+    <${PageHeader} title=${name} crumbs=${[{ label: 'Groups', href: href(['groups']) }]} status=${group && html`<${Status} state=${group.state} />`}
+        subtitle=${group && facts(poll.data.value)}>
       ${group && html`<${ResetOffsets} group=${group} /><${DeleteGroup} group=${group} />`}
     <//>
     <${Loaded} poll=${poll}>${(/** @type {{value: Details}} */ { value }) => html`<${Contents} ...${value} />`}<//>`;

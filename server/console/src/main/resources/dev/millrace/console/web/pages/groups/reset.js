@@ -1,13 +1,13 @@
 import {
-  ActionDialog, api, Button, format, html, Loading, messageOf, Notice, SelectField, Table, TextField, usePoll, useState,
+  ActionDialog, api, Button, figure, format, html, Loading, messageOf, Notice, SelectField, Table, TextField, usePoll, useState,
 } from '../../ui/index.js';
-import { brokerCommand, figure } from '../cluster/shared.js';
+import { brokerCommand } from '../cluster/shared.js';
 
 /** @typedef {import('./table.js').Group} Group */
 /** @typedef {{topic: string, partition: number, distance: number | null, note: string | null}} Move */
 
 const PLACES = [
-  { value: 'earliest', label: 'The earliest records' },
+  { value: 'earliest', label: 'The start' },
   { value: 'latest', label: 'The end' },
   { value: 'time', label: 'A time' },
   { value: 'offset', label: 'An offset' },
@@ -58,8 +58,8 @@ function Plan({ plan: { data: moves, error, loading } }) {
   if (error) return html`<${Notice} tone="bad">${messageOf(error)}<//>`;
   if (loading) return html`<${Loading} label="Dry run…" />`;
   return moves && html`
-    <div class="reset-plan">
-      <p class="caption">Dry run of ${format.count(moves.length, 'partition')}${moves.length > PLAN_ROWS_MAX && `; these are the first ${PLAN_ROWS_MAX}`}</p>
+    <div>
+      <p class="caption">Dry run: ${format.count(moves.length, 'partition')}${moves.length > PLAN_ROWS_MAX && `; these are the first ${PLAN_ROWS_MAX}`}</p>
       <${Table} label="Dry run" columns=${PLAN_COLUMNS} rows=${moves.slice(0, PLAN_ROWS_MAX)} />
     </div>`;
 }

@@ -1,5 +1,5 @@
-import { format, html, Notice, PagedTable, Status } from '../../ui/index.js';
-import { figure, Freshness, link } from '../cluster/shared.js';
+import { figure, format, html, Notice, PagedTable, Status } from '../../ui/index.js';
+import { Freshness, link } from '../cluster/shared.js';
 
 /**
  * @typedef {object} Group

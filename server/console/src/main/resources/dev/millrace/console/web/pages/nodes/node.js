@@ -1,4 +1,4 @@
-import { Empty, format, href, html, Loaded, PageHeader, Section, Tile, Tiles } from '../../ui/index.js';
+import { Empty, format, href, html, Loaded, NotFound, PageHeader, Section, Tile, Tiles } from '../../ui/index.js';
 import { SettingsTable } from '../cluster/settings.js';
 import { useSnapshot } from '../cluster/shared.js';
 import { nodesOf, NodeState } from './overview.js';
@@ -17,11 +17,11 @@ function Settings({ id }) {
 export default function Node({ id }) {
   const poll = useSnapshot('nodes');
   const node = poll.data && nodesOf(poll.data).find((/** @type {{id: number}} */ each) => String(each.id) === id);
-  const contents = () => !node ? html`<${Empty} icon="search" title="Not found">The cluster has no node ${id}.<//>`
+  const contents = () => !node ? html`<${NotFound}>The cluster has no node ${id}.<//>`
     : !node.roles.includes('broker') ? html`<${Empty} icon="node" title="No replicas">This node is a controller without a broker.<//>`
       : html`
         <${Tiles}>
-          <${Tile} label="Leads" value=${format.number(node.leads)} />
+          <${Tile} label="Leader of" value=${format.number(node.leads)} hint="partitions" />
           <${Tile} label="Replicas" value=${format.number(node.replicas)} />
           <${Tile} label="Out of sync" value=${format.number(node.outOfSync)} tone=${node.outOfSync ? 'warn' : undefined} />
           <${Tile} label="Size" value=${format.bytes(node.sizeBytes)} />

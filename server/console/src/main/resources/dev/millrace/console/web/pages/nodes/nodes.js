@@ -1,8 +1,8 @@
 import {
-  about, Badge, format, html, Loaded, NodeHistory, Notice, PagedTable, PageHeader, Section, Status, Table, Tile, Tiles,
+  about, Badge, figure, format, html, Loaded, NodeHistory, Notice, PagedTable, PageHeader, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
 import { PLACEMENT } from '../cluster/partition-columns.js';
-import { figure, Freshness, link, useSnapshot } from '../cluster/shared.js';
+import { Freshness, link, nodeLink, useSnapshot } from '../cluster/shared.js';
 import { nodesOf, NodeState } from './overview.js';
 
 /** @typedef {import('./overview.js').Overview} Overview */
@@ -10,11 +10,11 @@ import { nodesOf, NodeState } from './overview.js';
 
 /** @type {Columns} */
 const NODE_COLUMNS = [
-  { key: 'id', label: 'Node', render: node => link('nodes', node.id) },
+  { key: 'id', label: 'Node', render: node => nodeLink(node.id) },
   { key: 'state', label: 'State', render: NodeState },
   { key: 'address', label: 'Address', class: 'breaks', render: ({ address, rack }) => html`${address}${rack && html`<${Badge} title="Rack">${rack}<//>`}` },
   { key: 'roles', label: 'Roles', secondary: true, class: 'muted', render: ({ roles, active }) => roles.join(', ').replace('controller', active ? 'active controller' : '$&') },
-  figure('leads', 'Leads', format.number, { secondary: true }),
+  figure('leads', 'Leader of', format.number, { secondary: true }),
   figure('replicas', 'Replicas', format.number),
   figure('outOfSync', 'Out of sync', format.number, { secondary: true }),
   figure('sizeBytes', 'Size', format.bytes, { secondary: true }),
@@ -22,7 +22,7 @@ const NODE_COLUMNS = [
 
 /** @type {Columns} */
 const QUORUM_COLUMNS = [
-  { key: 'id', label: 'Node', render: replica => link('nodes', replica.id) },
+  { key: 'id', label: 'Node', render: replica => nodeLink(replica.id) },
   { key: 'role', label: 'Role', render: replica => html`<${Status} state=${replica.role} />` },
   figure('endOffset', 'Log end', format.number, { secondary: true }),
   figure('lag', 'Lag', format.number),

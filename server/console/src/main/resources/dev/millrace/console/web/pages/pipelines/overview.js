@@ -1,4 +1,4 @@
-import { Command, command, Empty, format, html, LocalTable, PageHeader, Status, useApi } from '../../ui/index.js';
+import { Command, command, Empty, format, href, html, LocalTable, PageHeader, Status, useApi } from '../../ui/index.js';
 import { Current } from './current.js';
 import { partsOf, pipelineLink, stateOf, titleOf, toneOf } from './model.js';
 import PipelinePage from './pipeline.js';
@@ -30,9 +30,11 @@ function Start() {
     <${PageHeader} title="Pipelines" />
     <div class="card">
       <${Empty} icon="pipeline" title="No pipeline runs here yet">
-        Create one with two sources, a job and a sink, and deploy it. It appears here as a live graph.
-        <${Command} text=${command('init', ['shop'], {}, { via: 'none' })} />
-        <${Command} text=${command('apply', ['shop'])} />
+        <ol class="steps">
+          <li>Write a small one, with two sources, a job and a sink.<${Command} text=${command('init', ['shop'], {}, { via: 'none' })} /></li>
+          <li>Deploy it. It appears here as a live graph.<${Command} text=${command('apply', ['shop'])} /></li>
+        </ol>
+        <p>Or <a href=${href(['connectors'], { new: 1 })}>create a connector</a> in a form, or look at the <a href=${href(['topics'])}>topics</a>.</p>
       <//>
     </div>`;
 }

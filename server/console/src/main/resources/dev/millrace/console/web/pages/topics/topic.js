@@ -1,6 +1,6 @@
-import { Empty, format, href, html, Loaded, LocalTable, PageHeader, Tabs } from '../../ui/index.js';
+import { Empty, figure, format, href, html, Loaded, LocalTable, PageHeader, Tabs } from '../../ui/index.js';
 import { PLACEMENT } from '../cluster/partition-columns.js';
-import { figure, useSnapshot } from '../cluster/shared.js';
+import { useSnapshot } from '../cluster/shared.js';
 import { GroupTable } from '../groups/table.js';
 import { RecordsTab } from '../records/records-tab.js';
 import { SchemasTab } from '../schemas/schemas-tab.js';
@@ -13,8 +13,8 @@ import { TopicBadges, TopicTiles } from './summary.js';
 const PARTITION_COLUMNS = [
   { key: 'partition', label: 'Partition', sortable: true },
   ...PLACEMENT,
-  figure('start', 'First offset', format.number, { secondary: true }),
-  figure('end', 'Next offset', format.number, { secondary: true }),
+  figure('start', 'Start', format.number, { secondary: true }),
+  figure('end', 'End', format.number, { secondary: true }),
   figure('records', 'Records', format.number),
   figure('sizeBytes', 'Size', format.bytes, { secondary: true }),
 ];

@@ -1,5 +1,5 @@
-import { Checkbox, Command, Empty, format, html, PagedTable, PageHeader, setQuery, useQuery } from '../../ui/index.js';
-import { brokerCommand, figure, Freshness, link } from '../cluster/shared.js';
+import { Checkbox, Command, Empty, figure, format, html, PagedTable, PageHeader, setQuery, useQuery } from '../../ui/index.js';
+import { brokerCommand, Freshness, link } from '../cluster/shared.js';
 import { CreateTopic } from './create.js';
 import { TopicBadges } from './summary.js';
 
@@ -24,7 +24,7 @@ export default function Topics() {
           onChange=${(/** @type {boolean} */ checked) => setQuery({ internal: checked || null, page: null })} />`}
       empty=${html`
         <${Empty} icon="topic" title="No topics yet">
-          A pipeline creates its own. Or create one here, or on the command line:
+          A pipeline creates its own. Create others here, or on the command line.
           <${Command} text=${brokerCommand('topics create', ['orders'])} />
         <//>`} />`;
 }

@@ -1,4 +1,4 @@
-import { Button, html, useId } from '../../../ui/index.js';
+import { breakable, Button, html, useId } from '../../../ui/index.js';
 import { HIDDEN, itemsOf } from './config.js';
 
 /** @typedef {import('./fields.js').Field} Field */
@@ -14,6 +14,7 @@ import { HIDDEN, itemsOf } from './config.js';
 /** Settings whose values usually have several lines. */
 const LONG = /(^|\.)(query|set|condition|description)$/;
 const CHOICES_SHOWN_MAX = 40;
+const MISSING = /^Missing required configuration ".*" which has no default value\.$/;
 
 /**
  * Returns the label of a choice. A class shows its own name first.
@@ -48,7 +49,7 @@ function Control({ field, form, attributes }) {
   // A field of one line would drop the line breaks of a value.
   return LONG.test(name) || value.includes('\n')
     ? html`<textarea ...${common} class="input mono" rows=${Math.min(12, value.split('\n').length + 1)} value=${value} onInput=${onInput} />`
-    : html`<input ...${common} value=${value} placeholder=${standard ?? ''} onInput=${onInput} />`;
+    : html`<input ...${common} value=${value} placeholder=${standard ? `Default: ${standard}` : ''} onInput=${onInput} />`;
 }
 
 /** @param {{field: Field, form: Form}} props */
@@ -77,14 +78,14 @@ export function Setting({ field, form, prefix = '' }) {
   return html`
     <div class="setting">
       <div>
-        <label class="mono" for=${id}>${field.name.slice(prefix.length)}</label>${field.required && html`<span class="faint small"> required</span>`}
+        <label class="mono" for=${id}>${breakable(field.name.slice(prefix.length))}</label>${field.required && html`<span class="faint small"> required</span>`}
         ${!field.unknown && html`<p id="${id}-hint" class="field-hint">${documentation}</p>`}
       </div>
       <div>
         <div class="control"><${Control} field=${field} form=${form} attributes=${attributes} /></div>
         ${field.type === 'LIST' && field.choices.length > 0 && html`<${ListChoices} field=${field} form=${form} />`}
         <div id="${id}-errors" aria-live="polite">
-          ${errors.map(error => html`<p class="field-error">${error}</p>`)}
+          ${errors.map(error => html`<p class="field-error">${error.replace(MISSING, 'This setting is required')}</p>`)}
           ${field.unknown && html`<p class="small toned warn">${documentation}</p>`}
         </div>
       </div>
