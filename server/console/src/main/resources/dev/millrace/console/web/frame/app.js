@@ -5,6 +5,7 @@ import { useLocation } from '../lib/router.js';
 import { Toasts } from '../ui/toast.js';
 import { Navigation } from './navigation.js';
 import { Outlet } from './outlet.js';
+import { restoreScroll, saveScroll } from './scroll.js';
 
 /** The frame around all pages. */
 export function App() {
@@ -18,14 +19,14 @@ export function App() {
   useLayoutEffect(() => {
     if (!first.current) main.current?.focus({ preventScroll: true });
     first.current = false;
-    scrollTo(0, 0);
     document.title = 'Millrace';
+    return restoreScroll();
   }, [page]);
 
   return html`
     <button type="button" class="button skip" onClick=${() => main.current?.focus()}>Skip to the page</button>
     <${Navigation} segments=${segments} />
-    <main ref=${main} class="stack" tabindex="-1">
+    <main ref=${main} class="stack" tabindex="-1" onClickCapture=${saveScroll}>
       <${Outlet} key=${page} segments=${segments} node=${node} />
     </main>
     <${Toasts} />`;

@@ -64,8 +64,9 @@ export function Tabs({ tabs }) {
   const id = useId();
   const list = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
-    list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
-  }, [current.id]);
+    const tab = /** @type {HTMLElement} */ (list.current?.querySelector('[aria-selected="true"]'));
+    list.current?.scrollTo(tab.offsetLeft + tab.offsetWidth / 2 - list.current.clientWidth / 2, 0);
+  }, [current.id, tabs.filter(tab => tab.count !== undefined).length]);
   return html`
     <div ref=${list} class="tabs" role="tablist" onKeyDown=${moveFocus}>
       ${tabs.map((tab, i) => html`

@@ -12,7 +12,7 @@ import { Icon } from './icon.js';
  * @property {(row: R) => unknown} [render] the cell; by default the property
  * @property {boolean} [numeric] aligns to the right, and sorts the largest first
  * @property {boolean} [sortable]
- * @property {boolean} [secondary] left out on a phone
+ * @property {boolean} [secondary] left out on a narrow screen
  * @property {string} [class]
  */
 

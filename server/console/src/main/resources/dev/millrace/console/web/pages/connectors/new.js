@@ -1,8 +1,10 @@
 import { breakable, Command, command, href, html, Icon, Loaded, navigate, PageHeader, Section, useApi } from '../../ui/index.js';
 import { Editor } from './form/editor.js';
-import { CRUMBS, pluginLabel } from './shared.js';
+import { pluginLabel } from './shared.js';
 
 /** @typedef {{class: string, type: 'source' | 'sink'}} Plugin */
+
+const CRUMBS = [{ label: 'Connectors', href: href(['connectors']) }];
 
 /** Confluent's plugins, and the bundled ones that take their names and settings. */
 const CONFLUENT = /\.confluent\./;

@@ -1,4 +1,4 @@
-import { href, html, loadStyles, Notice, useEffect, useState } from '../../ui/index.js';
+import { html, loadStyles, Notice, useEffect, useState } from '../../ui/index.js';
 
 await loadStyles(import.meta.resolve('./connectors.css'));
 
@@ -41,8 +41,6 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  * @property {{task: number | null, timeMs: number, worker: string, error: string}[]} pastFailures
  * @property {string[]} topics
  */
-
-export const CRUMBS = [{ label: 'Connectors', href: href(['connectors']) }];
 
 /**
  * Returns a plugin's name without its package and its usual ending.

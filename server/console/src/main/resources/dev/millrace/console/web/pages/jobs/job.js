@@ -1,10 +1,8 @@
-import { ApiError, format, href, html, Loaded, navigate, PageHeader, Status, Tabs, useApi, useEffect } from '../../ui/index.js';
-import { Actions } from '../connectors/actions.js';
+import { format, html, Loaded, Tabs, useApi } from '../../ui/index.js';
 import { History } from '../connectors/history.js';
-import { Missing } from '../connectors/missing.js';
 import { Overview } from '../connectors/overview.js';
+import { ConnectorPage } from '../connectors/page.js';
 import { Dropped } from './dropped.js';
-import { CRUMBS } from './shared.js';
 import { Stores } from './stores.js';
 import { Tasks } from './tasks.js';
 import { Topology } from './topology.js';
@@ -34,19 +32,5 @@ function Content({ details }) {
 
 /** @param {{name: string}} props */
 export default function Job({ name }) {
-  /** @type {import('../../lib/poll.js').Poll<Details>} */
-  const poll = useApi('connectors/details', { name });
-  const row = poll.data?.row;
-  useEffect(() => {
-    if (row && row.type !== 'job') navigate(href(['connectors', name]), { replace: true });
-  }, [row?.type]);
-  const subtitle = row && html`
-    ${poll.data?.config['job.class']}${row.deployment && html`, part of <a href=${href(['pipelines', row.deployment])}>${row.deployment}</a>`}`;
-  return html`
-    <${PageHeader} title=${name} crumbs=${CRUMBS} subtitle=${subtitle} status=${row && html`<${Status} state=${row.state} />`}>
-      ${row && html`
-        <${Actions} name=${name} kind="job" state=${poll.data?.target} deployment=${row.deployment} onDeleted=${() => navigate(href(['jobs']))} />`}
-    <//>
-    ${poll.error instanceof ApiError && poll.error.status === 404 ? html`<${Missing} name=${name} kind="job" />` : html`
-      <${Loaded} poll=${poll}>${(/** @type {Details} */ details) => details.row.type === 'job' && html`<${Content} details=${details} />`}<//>`}`;
+  return html`<${ConnectorPage} name=${name} kind="job" content=${Content} />`;
 }

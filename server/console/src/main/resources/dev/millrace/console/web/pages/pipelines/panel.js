@@ -2,6 +2,7 @@ import { ConnectorHistory } from '../../ui/history.js';
 import {
   Badge, Button, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
+import { pluginLabel } from '../connectors/shared.js';
 import { LiveRecords } from '../records/live-records.js';
 import { isDeadLetters, sizeText, toneOf } from './model.js';
 import { partId, topicId } from './pipeline-graph.js';
@@ -72,7 +73,7 @@ function PartPanel({ part, pipeline: { topics, local } }) {
   const passing = health.cause ? [...read, ...written] : [...written, ...read];
   const figures = html`
     <${Properties} items=${[
-      [type === 'job' ? 'Class' : 'Plugin', part.plugin],
+      type === 'job' ? ['Class', part.plugin] : ['Plugin', pluginLabel(part.plugin)],
       ['Rate', format.rate(throughput.recordsPerSecond)],
       ['Records', format.number(throughput.records)],
       part.group !== null && ['Lag', html`<a href=${href(['groups', part.group])}>${format.number(throughput.lag)}</a>`],

@@ -1,5 +1,6 @@
 import { Graph } from '../../ui/graph.js';
 import { format, html, setQuery, useQuery } from '../../ui/index.js';
+import { pluginLabel } from '../connectors/shared.js';
 import { isDeadLetters, sizeText, toneOf } from './model.js';
 
 /** @typedef {import('./model.js').Part} Part */
@@ -14,12 +15,6 @@ export const topicId = (/** @type {string} */ name) => `topic:${name}`;
 const inWords = state => state.charAt(0) + state.slice(1).toLowerCase();
 
 /**
- * Returns CSV for CsvSourceConnector.
- * @param {string} plugin
- */
-const systemOf = plugin => plugin.replace(/(?<=.)(Source|Sink)?Connector$/, '').replace(/^(Csv|Jdbc)$/, name => name.toUpperCase());
-
-/**
  * @param {Part} part
  * @returns {GraphNode}
  */
@@ -27,7 +22,7 @@ function partNode({ name, label, type, plugin, health, throughput }) {
   const { recordsPerSecond, records, lag, failedRecords } = throughput;
   const tone = toneOf(health.state);
   const state = health.state === 'RUNNING'
-    ? html`<span title=${plugin}>${inWords(type.toUpperCase())} · ${systemOf(plugin)}</span>`
+    ? html`<span title=${plugin}>${type === 'job' ? `Job · ${plugin}` : pluginLabel(plugin)}</span>`
     : html`<span class="node-state" title=${health.cause}>${health.state === 'WAITING' ? health.cause : inWords(health.state)}</span>`;
   const body = html`
     ${state}

@@ -20,7 +20,7 @@ function Troubles({ summary: { troubles, states } }) {
   return troubles.length > 0 && html`
     <${Notice} tone=${toneOf(troubles[0].health.state)}>
       ${troubles.map(({ name, label, health }) => html`
-        <p key=${name} class="trouble" title=${health.cause}>
+        <p key=${name} class="trouble clamp" title=${health.cause}>
           <strong>${label} ${health.state === 'FAILED' ? 'has failed' : 'is stalled'}:</strong> ${health.cause}
         </p>`)}
       ${more > 0 && html`<p class="muted">and ${format.count(more, 'more part')}</p>`}
@@ -78,12 +78,13 @@ function Live({ pipeline, search }) {
 export default function PipelinePage({ name = null, alone }) {
   const { q = '', page } = useQuery();
   const poll = useApi('pipelines/graph', { name, q, page: Math.max(0, (Number.parseInt(page ?? '', 10) || 1) - 1) }, { intervalMs: 1000, keep: true });
+  const crumbs = alone ? [] : [{ label: 'Pipelines', href: href([]) }];
   /** @param {Pipeline} pipeline */
   function draw(pipeline) {
     const { summary, local, members } = pipeline;
     const live = () => html`<${Live} pipeline=${pipeline} search=${q} />`;
     return html`
-      <${PageHeader} title=${titleOf(name)} crumbs=${alone ? [] : [{ label: 'Pipelines', href: href([]) }]}
+      <${PageHeader} title=${titleOf(name)} crumbs=${crumbs}
           subtitle=${html`<${Figures} summary=${summary} />`}
           status=${html`<${Status} state=${stateOf(summary)} tone=${toneOf(summary.state)} />`}>
         ${name !== null && html`<${Actions} kind="pipeline" name=${name} parts=${members} ofRun=${local} onDeleted=${() => location.assign(href([]))} />`}
@@ -94,5 +95,5 @@ export default function PipelinePage({ name = null, alone }) {
           { id: 'history', label: 'History', render: () => html`<${History} name=${name} kind="pipeline" />` },
         ]} />`}`;
   }
-  return html`<${Current} poll=${poll}>${draw}<//>`;
+  return html`${!poll.data && html`<${PageHeader} title=${titleOf(name)} crumbs=${crumbs} />`}<${Current} poll=${poll}>${draw}<//>`;
 }
