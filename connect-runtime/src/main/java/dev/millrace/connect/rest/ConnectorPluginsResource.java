@@ -31,18 +31,18 @@ public final class ConnectorPluginsResource {
 
     @GET
     public List<PluginInfo> list(@QueryParam("connectorsOnly") @DefaultValue("true") boolean connectorsOnly) {
-        return worker.plugins(connectorsOnly);
+        return worker.views().plugins(connectorsOnly);
     }
 
     public List<ConfigValidation.Definition> config(String plugin) {
-        return worker.pluginConfig(plugin);
+        return worker.views().pluginConfig(plugin);
     }
 
     @GET
     @Path("/{plugin}/config")
     public List<ConfigValidation.Definition> config(
             @PathParam("plugin") String plugin, @QueryParam("version") @DefaultValue("latest") String version) {
-        return worker.pluginConfig(plugin, version);
+        return worker.views().pluginConfig(plugin, version);
     }
 
     @PUT

@@ -38,8 +38,9 @@ public final class DeadLettersResource {
     public DeadLetter.Listing list(
             @PathParam("connector") String connector,
             @QueryParam("all") boolean all,
-            @QueryParam("limit") @DefaultValue("50") int limit) {
-        return requests.list(connector, all, limit);
+            @QueryParam("limit") @DefaultValue("50") int limit,
+            @QueryParam("tail") @Nullable Integer tail) {
+        return requests.list(connector, all, limit, tail);
     }
 
     @GET

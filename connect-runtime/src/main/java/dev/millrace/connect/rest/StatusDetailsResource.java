@@ -20,6 +20,6 @@ public final class StatusDetailsResource {
 
     @GET
     public StatusDetails details(@PathParam("connector") String connector) {
-        return worker.statusDetails(connector);
+        return worker.views().statusDetails(connector);
     }
 }

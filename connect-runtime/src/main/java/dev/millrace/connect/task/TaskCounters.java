@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class TaskCounters {
 
     private final ConnectorLedger ledger;
+    private final Set<String> malformedTopics;
+    private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong in = new AtomicLong();
     private final AtomicLong out = new AtomicLong();
     private final AtomicLong distinctOut = new AtomicLong();
@@ -35,10 +38,12 @@ public final class TaskCounters {
 
     /** Creates the counters of a task that shares its ledger with no other. */
     public TaskCounters() {
-        this(new ConnectorLedger());
+        this(new ConnectorLedger(), Set.of());
     }
 
-    public TaskCounters(ConnectorLedger ledger) {
+    /** @param malformedTopics those for which a source returns its malformed input */
+    public TaskCounters(ConnectorLedger ledger, Set<String> malformedTopics) {
+        this.malformedTopics = malformedTopics;
         this.ledger = ledger;
     }
 
@@ -68,6 +73,9 @@ public final class TaskCounters {
     void produced(String topic, int records) {
         ledger.onProduced(topic, records);
         out(records);
+        if (malformedTopics.contains(topic)) {
+            malformed.addAndGet(records);
+        }
     }
 
     /** Counts records of a source that a transformation or the connector has dropped. */
@@ -175,6 +183,11 @@ public final class TaskCounters {
     /** Failed records. */
     public long failed() {
         return failed.get();
+    }
+
+    /** Dead letters that a source has made by itself. They are part of {@link #out}, and not of {@link #failed}. */
+    public long malformed() {
+        return malformed.get();
     }
 
     public long retried() {

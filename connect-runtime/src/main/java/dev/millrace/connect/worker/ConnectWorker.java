@@ -1,15 +1,12 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.job.AbstractJobConnector;
-import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginNotFoundException;
-import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.statemachine.Decision;
 import dev.millrace.connect.worker.answer.ConfigValidation;
@@ -17,25 +14,17 @@ import dev.millrace.connect.worker.answer.ConnectorInfo;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.answer.PluginInfo;
-import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
-import dev.millrace.connect.worker.answer.WorkerMetrics;
-import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.definition.PluginDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.Hold;
-import dev.millrace.connect.worker.supervision.LocalMetrics;
-import dev.millrace.connect.worker.supervision.LocalProgress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -147,6 +136,10 @@ public final class ConnectWorker implements AutoCloseable {
                                 + error);
     }
 
+    public WorkerViews views() {
+        return new WorkerViews(this);
+    }
+
     /** Returns the settings of the worker. */
     public WorkerConfig settings() {
         return config;
@@ -169,7 +162,7 @@ public final class ConnectWorker implements AutoCloseable {
         return info(plan(name));
     }
 
-    private ConnectorPlan plan(String name) {
+    ConnectorPlan plan(String name) {
         return plan(name, "Connector " + name + " not found");
     }
 
@@ -187,7 +180,7 @@ public final class ConnectWorker implements AutoCloseable {
                 plan.name(), plan.config(), plan.tasks(), type(plan.config()).inKafkaConnect());
     }
 
-    private ConnectorType type(Map<String, String> connectorConfig) {
+    ConnectorType type(Map<String, String> connectorConfig) {
         try {
             return ConfiguredPlugins.typeOf(worker().plugins().connector(connectorConfig));
         } catch (PluginNotFoundException e) {
@@ -315,21 +308,6 @@ public final class ConnectWorker implements AutoCloseable {
         return worker().statuses().status(plan, type(plan.config()).inKafkaConnect());
     }
 
-    /** Returns the status with lag, throughput and the history of failures. */
-    public StatusDetails statusDetails(String name) {
-        StatusDetails details = measuredDetails(name);
-        return details.lag() == null && details.type().inKafkaConnect() == ConnectorType.SINK
-                ? details.withLag(worker().offsetRequests().committedLag(name, config(name)))
-                : details;
-    }
-
-    /** Like {@link #statusDetails}, without a request to the brokers: a sink has a lag only while all its tasks measure it. */
-    public StatusDetails measuredDetails(String name) {
-        ConnectorPlan plan = plan(name);
-        StatusDetails details = worker().statuses().details(plan, type(plan.config()));
-        return details.withLag(details.measuredLag());
-    }
-
     public ConnectorStatus.Task status(TaskId id) {
         return worker().statuses().tasks(id.connector()).stream()
                 .filter(task -> task.id() == id.task())
@@ -437,39 +415,6 @@ public final class ConnectWorker implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the plugins.
-     *
-     * @param connectorsOnly whether to leave out converters, transformations and predicates
-     */
-    public List<PluginInfo> plugins(boolean connectorsOnly) {
-        List<PluginType> types = connectorsOnly ? List.of(PluginType.SINK, PluginType.SOURCE) : PluginDefinition.LISTED;
-        Plugins plugins = worker().pluginRegistry();
-        return types.stream()
-                .flatMap(type -> plugins.of(type).stream())
-                .flatMap(plugin -> plugin.versions().stream())
-                .map(plugin -> new PluginInfo(plugin.publicName(), plugin.type().id(), plugin.version()))
-                .toList();
-    }
-
-    /** Returns the settings of a plugin, by class name or alias: its own, and for a connector also the common ones. */
-    public List<ConfigValidation.Definition> pluginConfig(String plugin) {
-        return pluginConfig(plugin, "latest");
-    }
-
-    /** Returns the settings of a plugin that has this version, or one in this range (KIP-891). */
-    public List<ConfigValidation.Definition> pluginConfig(String plugin, String version) {
-        try {
-            Plugin found = worker().pluginRegistry().findAny(plugin);
-
-            return worker().validator().definitions(PluginDefinition.requireListed(found, version));
-        } catch (PluginNotFoundException e) {
-            throw RequestRefusedException.notFound(e.getMessage());
-        } catch (ConfigException e) {
-            throw RequestRefusedException.badRequest(e.getMessage());
-        }
-    }
-
     /** Validates a config. As in {@link #put}, {@code [hidden]} stands for the stored secret. */
     public ConfigValidation validate(Map<String, String> connectorConfig) {
         return worker().validator().validate(withStoredSecrets(connectorConfig));
@@ -478,33 +423,6 @@ public final class ConnectWorker implements AutoCloseable {
     /** Returns the class loader of a connector's plugin. */
     public ClassLoader classLoader(Map<String, String> connectorConfig) {
         return worker().plugin(connectorConfig).loader();
-    }
-
-    /** Returns the counters of the connectors and tasks that run on this worker. */
-    public WorkerProgress progress() {
-        return local().of(worker().storage().plan().image(), this::type);
-    }
-
-    /** Returns the states and counts of the connectors and tasks on this worker, for monitoring. */
-    public WorkerMetrics metrics() {
-        RunningWorker worker = worker();
-        return new LocalMetrics(worker.reconciler(), worker.group())
-                .of(worker.storage().plan().image(), this::type);
-    }
-
-    /** Returns the instances of a job that have started on this worker and not ended. */
-    public List<AbstractJobTask> jobTasks(String connector) {
-        return local().jobTasks(connector);
-    }
-
-    /** Returns the instances of a job that have started on this worker, also those that have failed since, by their numbers. */
-    public SortedMap<Integer, AbstractJobTask> startedJobTasks(String connector) {
-        return local().startedJobTasks(connector);
-    }
-
-    private LocalProgress local() {
-        RunningWorker worker = worker();
-        return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.secrets()::hide);
     }
 
     /** Announces that {@link #flushAt} follows soon, so that the sinks' tasks on this worker notice it without delay. */

@@ -167,7 +167,7 @@ class WorkerGroupTest {
 
     private static void awaitFailures(int count) {
         eventually(() -> {
-            StatusDetails details = second.statusDetails("failing");
+            StatusDetails details = second.views().statusDetails("failing");
             assertThat(details.current()).isTrue();
             assertThat(details.connector().state()).isEqualTo(RunState.FAILED);
             assertThat(details.tasks())

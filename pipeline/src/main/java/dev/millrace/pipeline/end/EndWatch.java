@@ -50,7 +50,7 @@ public final class EndWatch {
             return Optional.empty();
         }
         // The end is found by the committed offsets.
-        parts.forEach(part -> worker.jobTasks(part).forEach(AbstractJobTask::requestCommit));
+        parts.forEach(part -> worker.views().jobTasks(part).forEach(AbstractJobTask::requestCommit));
         if (!worker.worker().startOrder().behind(followedJobs).isEmpty()) {
             end.notYet();
             return Optional.empty();

@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.pipeline.PipelineException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -127,7 +128,8 @@ public record Progress(Graph graph, WorkerProgress worker) {
     /** Returns the dead letters that a source has written by itself. */
     private long letters(WorkerProgress.Connector source) {
         Set<String> topics = new HashSet<>(graph.errors().deadLetterTopics());
-        graph.part(source.name()).ifPresent(part -> topics.addAll(DeadLetterTopics.ofMalformedInput(part.config())));
+        graph.part(source.name())
+                .ifPresent(part -> topics.addAll(DeadLetterSettings.topicsOfMalformedInput(part.config())));
         return topics.stream()
                 .mapToLong(topic -> source.counts().byTopic().getOrDefault(topic, 0L))
                 .sum();

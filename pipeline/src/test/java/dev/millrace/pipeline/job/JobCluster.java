@@ -111,7 +111,7 @@ final class JobCluster implements AutoCloseable {
     }
 
     long processed(String job) {
-        return worker.progress().jobs().stream()
+        return worker.views().progress().jobs().stream()
                 .filter(task -> task.id().connector().equals(job))
                 .mapToLong(task -> task.figures().processed())
                 .sum();
@@ -120,7 +120,7 @@ final class JobCluster implements AutoCloseable {
     /** Waits until a job's instances have this state, and have joined their group if they run. */
     void awaitInstances(String job, int instances, RunState state) {
         until(() -> {
-            boolean current = worker.statusDetails(job).current();
+            boolean current = worker.views().statusDetails(job).current();
             List<ConnectorStatus.Task> tasks = worker.status(job).tasks();
             return current && tasks.size() == instances && tasks.stream().allMatch(task -> task.state() == state);
         });

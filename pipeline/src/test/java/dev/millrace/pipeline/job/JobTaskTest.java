@@ -99,7 +99,7 @@ class JobTaskTest {
     }
 
     private static Activity activity(String job) {
-        return worker.statusDetails(job).tasks().get(0).activity();
+        return worker.views().statusDetails(job).tasks().get(0).activity();
     }
 
     @Test
@@ -113,13 +113,13 @@ class JobTaskTest {
 
         assertThat(cluster.output("pair")).contains("a=2", "b=1", "c=1", "d=1");
         cluster.send("pair", "a");
-        until(() -> Long.valueOf(1).equals(worker.statusDetails("pair").lag()));
+        until(() -> Long.valueOf(1).equals(worker.views().statusDetails("pair").lag()));
         assertThat(cluster.processed("pair")).isEqualTo(5);
         assertThat(worker.offsets("pair").offsets()).hasSize(2);
 
         worker.setTargetState("pair", TargetState.RUNNING);
         until(() -> cluster.processed("pair") == 6);
-        worker.jobTasks("pair").forEach(task -> task.requestCommit());
+        worker.views().jobTasks("pair").forEach(task -> task.requestCommit());
         until(() -> cluster.output("pair").contains("a=3"));
     }
 
@@ -167,7 +167,7 @@ class JobTaskTest {
                 && Long.valueOf(0).equals(activity("late").flow().lag()));
         assertThat(activity("late").warnings()).isEmpty();
         assertThat(worker.status("late").type()).isEqualTo(ConnectorType.SINK);
-        assertThat(worker.statusDetails("late").type()).isEqualTo(ConnectorType.JOB);
+        assertThat(worker.views().statusDetails("late").type()).isEqualTo(ConnectorType.JOB);
     }
 
     @Test
@@ -192,7 +192,7 @@ class JobTaskTest {
                 .contains("job.class", "tasks.max")
                 .doesNotContain("value.converter", "transforms", "errors.tolerance", "topics");
 
-        assertThat(worker.pluginConfig(JobConfig.CONNECTOR_CLASS))
+        assertThat(worker.views().pluginConfig(JobConfig.CONNECTOR_CLASS))
                 .extracting(definition -> definition.name())
                 .contains("job.class")
                 .doesNotContain("value.converter");

@@ -137,7 +137,7 @@ class JobViewTest {
 
     private static JobTask task(String job) {
         cluster.awaitInstances(job, 1, RunState.RUNNING);
-        return (JobTask) cluster.worker.jobTasks(job).get(0);
+        return (JobTask) cluster.worker.views().jobTasks(job).get(0);
     }
 
     private static JobView view(String job) {

@@ -4,6 +4,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.connectors.Owners;
 import dev.millrace.console.schemas.Subjects;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ public final class ConsoleContext implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private @Nullable Admin admin;
     private @Nullable SharedCluster cluster;
+    private @Nullable Owners owners;
     private boolean closed;
 
     /**
@@ -139,6 +141,17 @@ public final class ConsoleContext implements AutoCloseable {
                     "This node has no Connect worker: open the console of a node with connect in process.roles");
         }
         return worker.get();
+    }
+
+    /** Returns the deployments of the worker's group. */
+    public Owners owners() {
+        ConnectWorker running = worker(); // Its start must not hold the lock.
+        synchronized (this) {
+            if (owners == null) {
+                owners = new Owners(running);
+            }
+            return owners;
+        }
     }
 
     /**

@@ -125,6 +125,11 @@ public final class History {
                 .orElse(Map.of());
     }
 
+    /** Returns the names that have annotations. */
+    public SortedSet<String> annotated() {
+        return names(ANNOTATIONS);
+    }
+
     public void setAnnotations(String deployment, Map<String, String> annotations) {
         write(ANNOTATIONS, deployment, new Annotations(annotations));
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,16 @@ public record DeadLetter(
         UNCLAIMED
     }
 
-    /** The numbers of all letters of a connector, and the last ones. */
-    public record Listing(String topic, Map<State, Long> counts, List<DeadLetter> letters) {}
+    /**
+     * The numbers of a connector's letters, and the last ones.
+     *
+     * @param unread the offsets of the queue that lie before the counted letters
+     */
+    public record Listing(
+            String topic,
+            Map<State, Long> counts,
+            List<DeadLetter> letters,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unread) {}
 
     /** A letter with its data: text, or an object with the field {@code base64}. */
     public record Content(DeadLetter letter, JsonNode key, JsonNode value, List<Header> headers) {}

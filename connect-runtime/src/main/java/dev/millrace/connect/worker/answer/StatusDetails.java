@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.answer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,32 @@ public record StatusDetails(
             sum += own;
         }
         return tasks.isEmpty() ? null : sum;
+    }
+
+    /** Returns the records of all tasks since their last start. */
+    public long records() {
+        return tasks.stream()
+                .mapToLong(task -> task.activity().flow().records())
+                .sum();
+    }
+
+    public long failedRecords() {
+        return tasks.stream()
+                .mapToLong(task -> task.activity().flow().failedRecords())
+                .sum();
+    }
+
+    /** Returns the rate of the running tasks. The others have only their last one. */
+    public double recordsPerSecond() {
+        return tasks.stream()
+                .filter(task -> task.state() == RunState.RUNNING)
+                .mapToDouble(task -> task.activity().flow().recordsPerSecond())
+                .sum();
+    }
+
+    /** Returns the connector itself, and then its tasks. */
+    public Stream<Part> parts() {
+        return Stream.concat(Stream.of(connector), tasks.stream());
     }
 
     public StatusDetails withLag(@Nullable Long total) {

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.deadletter;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TaskId;
@@ -19,13 +21,16 @@ import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -58,6 +63,22 @@ final class ConnectorQueue implements AutoCloseable {
             return topic == null
                     ? null
                     : topic + "-" + header(ErrorHeaders.PARTITION) + " offset " + header(ErrorHeaders.OFFSET);
+        }
+    }
+
+    /** Chooses the first offset to read in a partition of the queue. */
+    interface Start {
+
+        long of(int partition, long end);
+
+        /** Starts at the first of these letters; without any, at the beginning. */
+        static Start at(Set<String> ids) {
+            return (partition, end) -> ids.isEmpty()
+                    ? 0
+                    : ids.stream()
+                            .filter(id -> id.matches(partition + ":\\d{1,18}"))
+                            .mapToLong(id -> Long.parseLong(id.substring(id.indexOf(':') + 1)))
+                            .reduce(end, Math::min);
         }
     }
 
@@ -97,12 +118,33 @@ final class ConnectorQueue implements AutoCloseable {
         return replayTopic;
     }
 
-    /** Passes the letters to {@code wantsMore} until it returns false. Those of other connectors are left out. */
-    void read(Predicate<Letter> wantsMore) {
-        describe(topic()).ifPresent(queue -> {
-            Set<String> replayed = replayed();
+    /**
+     * Passes the letters to {@code wantsMore} until it returns false. Those of other connectors are left out.
+     *
+     * @return the number of offsets before the start
+     */
+    long read(Start start, Predicate<Letter> wantsMore) {
+        TopicDescription queue = describe(topic()).orElse(null);
+        if (queue == null) {
+            return 0;
+        }
+        try (var reader = reader(true)) {
+            List<TopicPartition> partitions = partitions(queue);
+            reader.assign(partitions);
+            Map<TopicPartition, Long> ends = reader.endOffsets(partitions);
+            Map<String, Long> firsts = new HashMap<>();
+            long skipped = 0;
+            for (var beginning : reader.beginningOffsets(partitions).entrySet()) {
+                TopicPartition partition = beginning.getKey();
+                long first = Math.max(
+                        beginning.getValue(), start.of(partition.partition(), requireNonNull(ends.get(partition))));
+                reader.seek(partition, first);
+                firsts.put(queue.topicId() + ":" + partition.partition(), first);
+                skipped += first - beginning.getValue();
+            }
+            Set<String> replayed = replayed(firsts);
             DeadLetter.State nameless = ownsNameless() ? DeadLetter.State.PENDING : DeadLetter.State.UNCLAIMED;
-            scan(queue, true, record -> {
+            TopicScan.read(reader, partitions, record -> {
                 String writer = ErrorHeaders.text(record.headers(), ErrorHeaders.CONNECTOR);
                 if (writer != null && !writer.equals(owner.task().connector())) {
                     return true;
@@ -113,17 +155,30 @@ final class ConnectorQueue implements AutoCloseable {
                 return wantsMore.test(
                         new Letter(record, id, key, replayed.contains(key) ? DeadLetter.State.REPLAYED : open));
             });
-        });
+            return skipped;
+        }
     }
 
-    /** Reads with a sink's own isolation level: a sink that sees the records of an aborted replay has received them. */
-    private Set<String> replayed() {
+    /**
+     * Reads with a sink's own isolation level: a sink that sees the records of an aborted replay has received them.
+     *
+     * @param firsts the first offset that matters, by the part of a key before its offset
+     */
+    private Set<String> replayed(Map<String, Long> firsts) {
         Set<String> keys = new HashSet<>();
-        describe(replayTopic)
-                .ifPresent(topic -> scan(topic, owner.type() == ConnectorType.SOURCE, record -> {
-                    keys.add(String.valueOf(ReplayRecords.letterId(record)));
+        describe(replayTopic).ifPresent(topic -> {
+            try (var reader = reader(owner.type() == ConnectorType.SOURCE)) {
+                TopicScan.read(reader, partitions(topic), record -> {
+                    String key = String.valueOf(ReplayRecords.letterId(record));
+                    int colon = key.lastIndexOf(':');
+                    Long first = firsts.get(key.substring(0, Math.max(0, colon)));
+                    if (first != null && Long.parseLong(key.substring(colon + 1)) >= first) {
+                        keys.add(key);
+                    }
                     return true;
-                }));
+                });
+            }
+        });
         return keys;
     }
 
@@ -143,20 +198,18 @@ final class ConnectorQueue implements AutoCloseable {
         return AdminAnswers.topic(admin, topic, UnknownTopicOrPartitionException.class);
     }
 
-    private void scan(
-            TopicDescription topic, boolean committedOnly, Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
+    private Consumer<byte[], byte[]> reader(boolean committedOnly) {
         Map<String, Object> consumer = worker.clients().deadLetterConsumerSettings(owner);
         if (committedOnly) {
             consumer.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         }
-        try (var reader = RecordClients.reader(consumer)) {
-            TopicScan.read(
-                    reader,
-                    topic.partitions().stream()
-                            .map(partition -> new TopicPartition(topic.name(), partition.partition()))
-                            .toList(),
-                    wantsMore);
-        }
+        return RecordClients.reader(consumer);
+    }
+
+    private static List<TopicPartition> partitions(TopicDescription topic) {
+        return topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .toList();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,16 +37,23 @@ public final class DeadLetterRequests {
         this.worker = worker;
     }
 
-    /** Counts a connector's letters and returns the last ones; with {@code all}, also replayed ones. */
-    public DeadLetter.Listing list(String connector, boolean all, int limit) {
+    /**
+     * Counts a connector's letters and returns the last ones; with {@code all}, also replayed ones.
+     *
+     * @param tail the number of offsets to read at the end of each partition; null for all
+     */
+    public DeadLetter.Listing list(String connector, boolean all, int limit, @Nullable Integer tail) {
         requireLimit(limit, LISTED_MAX);
+        if (tail != null && tail < 1) {
+            throw RequestRefusedException.badRequest("tail is " + tail + ": set it to 1 or more");
+        }
         Map<DeadLetter.State, Long> counts = new EnumMap<>(DeadLetter.State.class);
         for (DeadLetter.State state : DeadLetter.State.values()) {
             counts.put(state, 0L);
         }
         Deque<DeadLetter> last = new ArrayDeque<>();
         try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
-            queue.read(letter -> {
+            long unread = queue.read((partition, end) -> tail == null ? 0 : end - tail, letter -> {
                 counts.merge(letter.state(), 1L, Long::sum);
                 if (all || letter.state() != DeadLetter.State.REPLAYED) {
                     last.add(summary(letter));
@@ -55,7 +63,7 @@ public final class DeadLetterRequests {
                 }
                 return true;
             });
-            return new DeadLetter.Listing(queue.topic(), counts, List.copyOf(last));
+            return new DeadLetter.Listing(queue.topic(), counts, List.copyOf(last), unread);
         }
     }
 
@@ -113,7 +121,7 @@ public final class DeadLetterRequests {
     private static List<ConnectorQueue.Letter> find(ConnectorQueue queue, Set<String> ids) {
         Set<String> missing = new TreeSet<>(ids);
         List<ConnectorQueue.Letter> found = new ArrayList<>();
-        queue.read(letter -> {
+        queue.read(ConnectorQueue.Start.at(ids), letter -> {
             if (missing.remove(letter.id())) {
                 found.add(letter);
             }

@@ -85,7 +85,7 @@ final class ReplayRun {
 
     private boolean hasWork() {
         AtomicBoolean found = new AtomicBoolean();
-        queue.read(letter -> {
+        queue.read(ConnectorQueue.Start.at(ids), letter -> {
             found.set(isWanted(letter));
             return !found.get();
         });
@@ -122,7 +122,7 @@ final class ReplayRun {
         producer.initTransactions();
         producer.beginTransaction();
         try {
-            queue.read(letter -> {
+            queue.read(ConnectorQueue.Start.at(ids), letter -> {
                 if (isWanted(letter)) {
                     records(letter, target).forEach(producer::send);
                 }

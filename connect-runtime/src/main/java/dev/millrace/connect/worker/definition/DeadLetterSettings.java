@@ -3,6 +3,10 @@ package dev.millrace.connect.worker.definition;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -17,6 +21,8 @@ public record DeadLetterSettings(
 
     private static final String PUT_MODE = "errors.deadletterqueue.put.mode";
     private static final String CONSECUTIVE_MAX = "errors.deadletterqueue.put.consecutive.max";
+
+    private static final Pattern MALFORMED_TOPIC = Pattern.compile("malformed\\.\\w+\\.topic");
 
     private static final ConfigDef KAFKAS = new ConfigDef()
             .define(
@@ -74,6 +80,16 @@ public record DeadLetterSettings(
                 kafkas.getBoolean(ConnectorDefinition.DLQ_CONTEXT),
                 PutMode.valueOf(put.getString(PUT_MODE).toUpperCase(Locale.ROOT)),
                 put.getInt(CONSECUTIVE_MAX));
+    }
+
+    /** Returns the topics for which a source returns malformed input as ordinary records, as the CSV and social sources do. */
+    public static Set<String> topicsOfMalformedInput(Map<String, String> config) {
+        return config.entrySet().stream()
+                .filter(setting -> MALFORMED_TOPIC.matcher(setting.getKey()).matches())
+                .map(setting ->
+                        Objects.requireNonNullElse(setting.getValue(), "").strip())
+                .filter(topic -> !topic.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /** Defines the settings beyond Kafka Connect's if a config uses them, so that other validations equal Kafka Connect's. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Keeps text with a deployment that workers don't interpret. Its secrets are stored as those of a config are, and no route
@@ -27,8 +28,15 @@ public record Annotations(ConnectWorker worker) {
                     && before.equals(store.forms().toStore(before))) {
                 return;
             }
-            if (present.history().rollouts(deployment).isEmpty()) {
+            if (!annotations.containsKey(Deployment.MEMBERS)
+                    && present.history().rollouts(deployment).isEmpty()) {
                 throw RequestRefusedException.notFound("no deployment " + deployment + ": millrace get lists them");
+            }
+            if (annotations.containsKey(Deployment.MEMBERS)
+                    && present.owners().values().stream()
+                            .anyMatch(owner -> owner.deployment().equals(deployment))) {
+                throw RequestRefusedException.conflict(
+                        "a deployment has the folder's name " + deployment + ": give the file a name:");
             }
             Map<String, String> stored = store.forms().toStore(annotations);
             store.updateHistory(inventory -> inventory.history().setAnnotations(deployment, stored));
@@ -54,11 +62,32 @@ public record Annotations(ConnectWorker worker) {
             }
             List<Deployment> all = new ArrayList<>(local == null ? List.of() : List.of(local));
             owned.forEach((name, parts) -> all.add(new Deployment(name, false, parts, read(inventory, name))));
+            for (String name : inventory.history().annotated()) {
+                Map<String, List<String>> members =
+                        owned.containsKey(name) ? Map.of() : membersOf(inventory, name, unowned);
+                if (!members.isEmpty()) {
+                    all.add(new Deployment(name, true, members, read(inventory, name)));
+                    unowned.keySet().removeAll(members.keySet());
+                }
+            }
             if (!unowned.isEmpty()) {
                 all.add(new Deployment(null, false, unowned, Map.of()));
             }
             return all;
         }
+    }
+
+    private static Map<String, List<String>> membersOf(
+            Inventory inventory, String name, Map<String, List<String>> unowned) {
+        Map<String, List<String>> members = new HashMap<>(unowned);
+        members.keySet()
+                .retainAll(inventory
+                        .history()
+                        .annotations(name)
+                        .getOrDefault(Deployment.MEMBERS, "")
+                        .lines()
+                        .collect(Collectors.toSet()));
+        return members;
     }
 
     private static Map<String, String> read(Inventory inventory, String deployment) {

@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ConnectCluster;
 import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.deploy.PartitionRange;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.deploy.history.ConnectorHistory;
@@ -61,7 +62,8 @@ public final class Deployments {
 
     /**
      * Replaces the config of an existing connector, which keeps its owner and its claims. As in {@link ConnectWorker#put},
-     * {@code [hidden]} stands for the stored secret, also within a changed value.
+     * {@code [hidden]} stands for the stored secret, also within a changed value. A run's connector has no history, so that
+     * no further topic has its passwords.
      */
     public ApplyReport edit(String name, Map<String, String> config, boolean dryRun) {
         Function<InventoryStore, ApplyReport> rollout = store -> {
@@ -82,7 +84,9 @@ public final class Deployments {
                             List.of(),
                             ApplyRequest.Flag.dryRunIf(dryRun)));
         };
-        return dryRun ? withStore(true, rollout) : change(rollout);
+        Deployment run = worker.worker().localDeployment();
+        boolean withHistory = run == null || !run.claims().containsKey(name);
+        return dryRun ? withStore(withHistory, rollout) : inTurn(() -> withStore(withHistory, rollout));
     }
 
     /** Deletes connectors, and all connectors of some deployments. */

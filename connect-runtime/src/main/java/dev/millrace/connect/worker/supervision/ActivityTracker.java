@@ -84,7 +84,7 @@ final class ActivityTracker {
             flow = new Activity.Flow(
                     records,
                     Math.round((records - flow.records()) * 10_000.0 / (nowMs - sampledAtMs)) / 10.0,
-                    job == null ? counters.failed() : job.failed(),
+                    job == null ? counters.failed() + counters.malformed() : job.failed(),
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
                     error == null ? flow.lastError() : shown(error));

@@ -55,9 +55,9 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group) {
                 counted.in(),
                 counted.out(),
                 counted.skipped(),
-                counted.failed(),
+                counted.failed() + counted.malformed(),
                 counted.retried(),
-                job == null ? counted.deadLettered() : job.deadLetters(),
+                job == null ? counted.deadLettered() + counted.malformed() : job.deadLetters(),
                 // A task that has ended can't measure its lag.
                 state == RunState.RUNNING || state == RunState.PAUSED ? counted.lag() : -1);
         return new WorkerMetrics.Task(task.id(), type, state, records, job == null ? JobFigures.NONE : job.figures());

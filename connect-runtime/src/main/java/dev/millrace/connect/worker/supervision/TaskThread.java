@@ -9,6 +9,7 @@ import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
@@ -50,7 +51,8 @@ public final class TaskThread extends PluginThread implements TaskClock {
 
     TaskThread(Desired.Task task, Parts parts, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
         super(Work.of(task.id(), task.plan()), task.plan(), ledger, clock, onChange);
-        this.counters = new TaskCounters(ledger);
+        this.counters = new TaskCounters(
+                ledger, DeadLetterSettings.topicsOfMalformedInput(task.plan().config()));
         this.task = task;
         this.parts = parts;
         this.pauseWanted = task.paused();

@@ -5,6 +5,7 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
@@ -15,12 +16,16 @@ import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs rollouts: on the worker if it is Millrace, and in this process if it is Kafka Connect. */
 public final class Deployer {
@@ -74,17 +79,24 @@ public final class Deployer {
         return new ApplyReport(report.changes(), report.topics(), problems);
     }
 
-    /** Stores a pipeline's outline after its rollout. Returns the report, with a warning if that fails. */
-    public ApplyReport storeOutline(ApplyRequest request, Outline outline, ApplyReport report) {
-        String deployment = request.deployment();
-        if (deployment == null || request.has(ApplyRequest.Flag.DRY_RUN) || report.failed() || !client.isMillrace()) {
+    /**
+     * Stores a pipeline's outline after its rollout. Returns the report, with a warning if that fails.
+     *
+     * @param pipeline the name that the console shows if the request has no deployment
+     */
+    public ApplyReport storeOutline(ApplyRequest request, String pipeline, Outline outline, ApplyReport report) {
+        if (request.has(ApplyRequest.Flag.DRY_RUN) || report.failed() || !client.isMillrace()) {
             return report;
         }
+        String deployment = Objects.requireNonNullElse(request.deployment(), pipeline);
+        Map<String, String> annotations = new TreeMap<>(outline.toAnnotations());
+        if (request.deployment() == null) {
+            annotations.put(
+                    Deployment.MEMBERS,
+                    request.connectors().stream().map(ApplyRequest.Wanted::name).collect(Collectors.joining("\n")));
+        }
         try {
-            client.send(
-                    "PUT",
-                    RestClient.path("deploy", "deployments", deployment, "annotations"),
-                    outline.toAnnotations());
+            client.send("PUT", RestClient.path("deploy", "deployments", deployment, "annotations"), annotations);
             return report;
         } catch (RestException e) {
             if (e.status() == 404) {
@@ -92,8 +104,7 @@ public final class Deployer {
             }
             List<Problem> problems = new ArrayList<>(report.problems());
             problems.add(Problem.warning(
-                    "",
-                    "the console's queries and the jobs' topics are not stored (" + e.getMessage() + "): apply again"));
+                    "", "the console's queries and the jobs' topics are not stored: " + e.getMessage()));
             return new ApplyReport(report.changes(), report.topics(), problems);
         }
     }

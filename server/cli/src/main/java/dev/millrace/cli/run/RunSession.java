@@ -93,7 +93,7 @@ final class RunSession {
             throws InterruptedException {
         ConnectWorker worker = server.connectWorker();
         Graph graph = part.plan().graph();
-        Supplier<Progress> progress = () -> new Progress(graph, worker.progress());
+        Supplier<Progress> progress = () -> new Progress(graph, worker.views().progress());
         BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())
                 ? cluster
                 : BrokerAccess.of(server.bootstrapServers());

@@ -5,8 +5,8 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.connectors.ConnectorDetails;
 import dev.millrace.console.connectors.ConnectorRow;
-import dev.millrace.console.connectors.ConnectorRow.Health;
 import dev.millrace.console.connectors.ConnectorViews;
+import dev.millrace.console.connectors.Health.State;
 import dev.millrace.console.connectors.Previews;
 import dev.millrace.console.connectors.Stage;
 import jakarta.ws.rs.Consumes;
@@ -21,6 +21,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,10 @@ public final class ConnectorsResource {
                 found.size(),
                 found.stream().skip(query.offset()).limit(query.limit()).toList(),
                 new Counts(
-                        all.size(), count(all, Health.RUNNING), count(all, Health.FAILED), count(all, Health.RESTING)));
+                        all.size(),
+                        count(all, State.RUNNING::equals),
+                        count(all, State::isTrouble),
+                        count(all, State::isResting)));
     }
 
     @GET
@@ -70,7 +74,7 @@ public final class ConnectorsResource {
     @GET
     @Path("allowed-values")
     public Map<String, List<String>> allowedValues(@QueryParam("plugin") @Nullable String plugin) {
-        return context.worker().pluginConfig(Parameters.required("plugin", plugin)).stream()
+        return context.worker().views().pluginConfig(Parameters.required("plugin", plugin)).stream()
                 .filter(setting -> !setting.allowedValues().isEmpty())
                 .collect(Collectors.toMap(Definition::name, Definition::allowedValues));
     }
@@ -83,13 +87,13 @@ public final class ConnectorsResource {
         return previews.of(context.worker(), config);
     }
 
-    private static long count(List<ConnectorRow> rows, Health health) {
-        return rows.stream().filter(row -> row.health() == health).count();
+    private static long count(List<ConnectorRow> rows, Predicate<State> states) {
+        return rows.stream().map(ConnectorRow::state).filter(states).count();
     }
 
     private synchronized ConnectorViews views() {
         if (views == null) {
-            views = new ConnectorViews(context.worker(), context.cluster());
+            views = new ConnectorViews(context.worker(), context.cluster(), context.owners());
         }
         return views;
     }

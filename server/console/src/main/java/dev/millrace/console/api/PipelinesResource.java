@@ -94,7 +94,7 @@ public final class PipelinesResource {
 
     private synchronized Snapshot<List<LivePipeline>> snapshot() {
         if (pipelines == null) {
-            var reader = new Pipelines(context.worker(), context.cluster());
+            var reader = new Pipelines(context.worker(), context.cluster(), context.owners());
             pipelines = context.cluster().snapshot(() -> {
                 List<LivePipeline> all = reader.read();
                 views.retain(all.stream()

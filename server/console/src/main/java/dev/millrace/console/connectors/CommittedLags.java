@@ -45,7 +45,7 @@ final class CommittedLags {
 
     private @Nullable Long lagOf(String name) {
         try {
-            return worker.statusDetails(name).lag();
+            return worker.views().statusDetails(name).lag();
         } catch (RequestRefusedException e) {
             if (e.status() != 404) {
                 throw e;

@@ -1,11 +1,9 @@
 package dev.millrace.console.connectors;
 
-import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.console.cluster.Orders;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rate in records per second
  * @param lag null for a source, and while it is unknown
- * @param error the cause of the first failed part
+ * @param error the cause of a failure or a stall
  * @param deployment the pipeline or other deployment that owns the connector
  */
 public record ConnectorRow(
         String name,
         ConnectorType type,
         String plugin,
-        RunState state,
+        Health.State state,
         int tasks,
         long runningTasks,
         long failedTasks,
@@ -32,7 +30,7 @@ public record ConnectorRow(
         @Nullable String deployment) {
 
     public static final Orders<ConnectorRow> ORDERS = new Orders<>(ConnectorRow::name)
-            .with("state", ConnectorRow::health)
+            .with("state", ConnectorRow::state)
             .with("plugin", row -> row.plugin().substring(row.plugin().lastIndexOf('.') + 1))
             .with("deployment", ConnectorRow::deployment)
             .with("tasks", ConnectorRow::tasks)
@@ -40,53 +38,26 @@ public record ConnectorRow(
             .with("lag", ConnectorRow::lag)
             .with("errors", row -> row.failedRecords() + row.warnings());
 
-    /** The classes of states, the most urgent first. */
-    public enum Health {
-        FAILED,
-        STARTING,
-        RUNNING,
-        RESTING
-    }
-
-    static ConnectorRow of(StatusDetails details, String plugin, List<Failure> failures, @Nullable String deployment) {
-        List<Activity> tasks =
-                details.tasks().stream().map(StatusDetails.Part::activity).toList();
+    static ConnectorRow of(StatusDetails details, String plugin, Health health, @Nullable String deployment) {
         return new ConnectorRow(
                 details.name(),
                 details.type(),
                 plugin,
-                details.connector().state(),
-                tasks.size(),
+                health.state(),
+                details.tasks().size(),
                 count(details, RunState.RUNNING),
                 count(details, RunState.FAILED),
-                tasks.stream()
-                        .mapToDouble(task -> task.flow().recordsPerSecond())
-                        .sum(),
+                details.recordsPerSecond(),
                 details.lag(),
-                tasks.stream().mapToLong(task -> task.flow().failedRecords()).sum(),
-                details.connector().activity().warnings().size()
-                        + tasks.stream()
-                                .mapToInt(task -> task.warnings().size())
-                                .sum(),
-                failures.isEmpty() ? null : failures.get(0).cause(),
+                details.failedRecords(),
+                details.parts()
+                        .mapToInt(part -> part.activity().warnings().size())
+                        .sum(),
+                health.state().isTrouble() ? health.cause() : null,
                 deployment);
-    }
-
-    static boolean hasFailed(StatusDetails details) {
-        return details.connector().state() == RunState.FAILED || count(details, RunState.FAILED) > 0;
     }
 
     private static long count(StatusDetails details, RunState state) {
         return details.tasks().stream().filter(task -> task.state() == state).count();
-    }
-
-    public Health health() {
-        if (state == RunState.FAILED || failedTasks > 0) {
-            return Health.FAILED;
-        }
-        if (state == RunState.PAUSED || state == RunState.STOPPED) {
-            return Health.RESTING;
-        }
-        return state == RunState.RUNNING && runningTasks == tasks ? Health.RUNNING : Health.STARTING;
     }
 }

@@ -4,20 +4,19 @@ import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.Snapshot;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +34,9 @@ public final class ConnectorViews {
     private final Snapshot<Map<String, String>> owners;
     private final Snapshot<Map<String, Long>> committedLags;
 
-    public ConnectorViews(ConnectWorker worker, SharedCluster cluster) {
+    public ConnectorViews(ConnectWorker worker, SharedCluster cluster, Owners deployments) {
         this.worker = worker;
-        this.owners = cluster.snapshot(this::readOwners);
+        this.owners = cluster.snapshot(deployments::byConnector);
         this.committedLags = cluster.snapshot(new CommittedLags(worker, this::withoutLag, LAGS_TIME_MAX)::read);
     }
 
@@ -47,9 +46,8 @@ public final class ConnectorViews {
         Map<String, String> deployments = known(owners, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
         List<ConnectorRow> rows = EachConnector.read(worker, name -> {
-            StatusDetails details = worker.measuredDetails(name);
-            return row(
-                    details.lag() == null ? details.withLag(lags.get(name)) : details, failures(details), deployments);
+            StatusDetails details = worker.views().measuredDetails(name);
+            return row(details.lag() == null ? details.withLag(lags.get(name)) : details, deployments);
         });
         rows.removeIf(row -> (row.type() == ConnectorType.JOB) != jobs);
         return rows;
@@ -59,52 +57,40 @@ public final class ConnectorViews {
     public ConnectorDetails details(String name) {
         worker.catchUp();
         Map<String, String> deployments = known(owners, Deadline.after(WAIT));
-        StatusDetails details = worker.statusDetails(name);
+        StatusDetails details = worker.views().statusDetails(name);
         Map<String, String> config = worker.config(name);
-        List<Failure> failures = failures(details);
-        List<StatusDetails.Part> parts = Stream.concat(Stream.of(details.connector()), details.tasks().stream())
-                .toList();
+        List<StatusDetails.Part> parts = details.parts().toList();
         Set<String> topics = new TreeSet<>(worker.settings().topicTracking() ? worker.topics(name) : Set.of());
         if (details.type() == ConnectorType.SINK) {
             topics.addAll(ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS)));
         }
         return new ConnectorDetails(
-                row(details, failures, deployments),
+                row(details, deployments),
                 worker.targetState(name),
                 ConfigSecrets.of(worker).masked(config),
                 parts,
-                failures,
+                Failure.in(worker.status(name)),
                 PastFailure.in(parts),
                 topics);
     }
 
-    private ConnectorRow row(StatusDetails details, List<Failure> failures, Map<String, String> deployments) {
-        String plugin = worker.config(details.name()).getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");
-        return ConnectorRow.of(details, plugin, failures, deployments.get(details.name()));
-    }
-
-    private List<Failure> failures(StatusDetails details) {
-        return ConnectorRow.hasFailed(details) ? Failure.in(worker.status(details.name())) : List.of();
+    private ConnectorRow row(StatusDetails details, Map<String, String> deployments) {
+        String name = details.name();
+        return ConnectorRow.of(
+                details,
+                worker.config(name).getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""),
+                Health.of(worker.targetState(name), worker.status(name), details, UnaryOperator.identity()),
+                deployments.get(name));
     }
 
     /** Returns the sinks and jobs whose tasks don't measure a lag, the failed ones first. */
     private List<String> withoutLag() {
-        return EachConnector.read(worker, worker::measuredDetails).stream()
+        return EachConnector.read(worker, worker.views()::measuredDetails).stream()
                 .filter(details -> details.type().inKafkaConnect() == ConnectorType.SINK && details.lag() == null)
-                .sorted(Comparator.comparing(details -> !ConnectorRow.hasFailed(details)))
+                .sorted(Comparator.comparing(
+                        details -> details.parts().noneMatch(part -> part.state() == RunState.FAILED)))
                 .map(StatusDetails::name)
                 .toList();
-    }
-
-    private Map<String, String> readOwners() {
-        Map<String, String> byConnector = new HashMap<>();
-        new Annotations(worker).deployments().forEach(deployment -> {
-            String name = deployment.name();
-            if (name != null) {
-                deployment.claims().keySet().forEach(connector -> byConnector.put(connector, name));
-            }
-        });
-        return byConnector;
     }
 
     /** The states matter most when the brokers fail, so a failed snapshot fails no page. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A pipeline or other deployment as its workers run it.
  *
  * @param name null for the connectors that belong to none
- * @param local whether it is that of a run, and has no history
+ * @param local whether it has no history, as that of a run
  * @param parts in their {@link Part#ORDER}
  * @param views with their passwords
  */

@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.console.connectors.Health;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

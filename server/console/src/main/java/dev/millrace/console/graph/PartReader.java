@@ -10,13 +10,13 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.console.cluster.groups.GroupSummary;
+import dev.millrace.console.connectors.Health;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Outline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ record PartReader(RunningWorker worker, Deployment deployment, Outline outline, 
                 Health.of(plan.target(), worker.statuses().status(plan, type), details, this::label),
                 throughput.lag() == null && group != null ? throughput.withLag(group.lag()) : throughput,
                 details.tasks().stream().map(StatusDetails.Part::workerId).toList(),
-                Stream.concat(Stream.of(details.connector()), details.tasks().stream())
+                details.parts()
                         .flatMap(part -> part.activity().warnings().stream())
                         .distinct()
                         .limit(WARNINGS_MAX)

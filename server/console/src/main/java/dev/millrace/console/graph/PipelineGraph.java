@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import dev.millrace.console.cluster.Sums;
 import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.console.connectors.Health;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of a pipeline's graph, with the figures of the whole pipeline.
  *
- * @param local whether it is that of a run, and has no history
+ * @param local whether it has no history, as that of a run
  * @param members all parts, for actions
  * @param views the titles of its queries
  * @param page counts from 0

@@ -6,10 +6,10 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.connectors.Owners;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.plan.Outline;
 import java.time.Duration;
@@ -21,35 +21,27 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads all pipelines of a worker's group. It waits for the brokers, so a snapshot calls it. One thread at a time. */
+/** Reads all pipelines of a worker's group. It waits for the brokers, so a snapshot calls it. */
 public final class Pipelines {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pipelines.class);
-
-    /** Reading the owners costs a consumer and the whole history. They rarely change without a config. */
-    private static final long OWNERS_AGE_MS_MAX = 10_000;
-
-    /** A rollout stores its annotations after its configs. */
-    private static final long SETTLING_MS = 3_000;
 
     private static final Duration TOPICS_WAIT = Duration.ofSeconds(2);
     private static final Duration GROUPS_WAIT = Duration.ofMillis(300);
 
     private final ConnectWorker worker;
     private final SharedCluster cluster;
-    private List<Deployment> deployments = List.of();
-    private long planVersion = -1;
-    private long changedMs;
-    private long readMs;
+    private final Owners owners;
 
-    public Pipelines(ConnectWorker worker, SharedCluster cluster) {
+    public Pipelines(ConnectWorker worker, SharedCluster cluster, Owners owners) {
+        this.owners = owners;
         this.worker = worker;
         this.cluster = cluster;
     }
 
     /** Returns the pipelines that have parts. */
     public List<LivePipeline> read() {
-        List<Deployment> present = deployments();
+        List<Deployment> present = owners.deployments();
         Set<String> topics = cluster.topics()
                 .listing(Deadline.after(TOPICS_WAIT))
                 .map(Map::keySet)
@@ -64,20 +56,6 @@ public final class Pipelines {
             }
         }
         return pipelines;
-    }
-
-    private List<Deployment> deployments() {
-        long version = image().version();
-        long nowMs = SharedCluster.nowMs();
-        if (version != planVersion) {
-            changedMs = nowMs;
-        }
-        if (readMs - changedMs < SETTLING_MS || version != planVersion || nowMs - readMs >= OWNERS_AGE_MS_MAX) {
-            deployments = new Annotations(worker).deployments();
-            planVersion = version;
-            readMs = nowMs;
-        }
-        return deployments;
     }
 
     private static Outline outline(Deployment deployment) {

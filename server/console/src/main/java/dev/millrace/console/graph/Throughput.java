@@ -1,10 +1,8 @@
 package dev.millrace.console.graph;
 
 import dev.millrace.connect.worker.answer.Activity;
-import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.console.connectors.Traces;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,17 +20,13 @@ public record Throughput(
         @Nullable String lastError) {
 
     static Throughput of(StatusDetails details) {
-        List<Activity.Flow> flows =
-                details.tasks().stream().map(task -> task.activity().flow()).toList();
         return new Throughput(
-                flows.stream().mapToLong(Activity.Flow::records).sum(),
-                details.tasks().stream()
-                        .filter(task -> task.state() == RunState.RUNNING)
-                        .mapToDouble(task -> task.activity().flow().recordsPerSecond())
-                        .sum(),
+                details.records(),
+                details.recordsPerSecond(),
                 details.measuredLag(),
-                flows.stream().mapToLong(Activity.Flow::failedRecords).sum(),
-                flows.stream()
+                details.failedRecords(),
+                details.tasks().stream()
+                        .map(task -> task.activity().flow())
                         .map(Activity.Flow::lastError)
                         .filter(Objects::nonNull)
                         .findFirst()

@@ -33,7 +33,7 @@ public record LocalJob(
             throw RequestRefusedException.notFound("There is no job " + name);
         }
         SortedMap<Integer, JobTask> local = new TreeMap<>();
-        worker.startedJobTasks(name).forEach((number, task) -> {
+        worker.views().startedJobTasks(name).forEach((number, task) -> {
             if (task instanceof JobTask instance) {
                 local.put(number, instance);
             }

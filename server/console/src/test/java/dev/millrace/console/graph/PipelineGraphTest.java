@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.cluster.topics.TopicSummary;
-import dev.millrace.console.graph.Health.State;
+import dev.millrace.console.connectors.Health;
+import dev.millrace.console.connectors.Health.State;
 import dev.millrace.console.graph.PipelineGraph.TopicNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,7 +20,7 @@ final class NodeMetrics {
             page.add(DiskSeries::report);
         });
         page.add(sink -> connect.running().ifPresent(worker -> {
-            WorkerSeries.report(worker.metrics(), sink);
+            WorkerSeries.report(worker.views().metrics(), sink);
             ClientSeries.report(sink);
         }));
         return page;

@@ -2,8 +2,6 @@ package dev.millrace.server.history;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
-import dev.millrace.connect.worker.answer.Activity;
-import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,20 +14,15 @@ final class ConnectorFigures {
     /** Reads the worker's memory, and asks no broker. */
     static Map<String, Map<String, Double>> of(ConnectWorker worker) {
         Map<String, Map<String, Double>> figures = new HashMap<>();
-        for (StatusDetails details : EachConnector.read(worker, worker::measuredDetails)) {
+        for (StatusDetails details : EachConnector.read(worker, worker.views()::measuredDetails)) {
             figures.put(details.name(), of(details));
         }
         return figures;
     }
 
     private static Map<String, Double> of(StatusDetails details) {
-        double rate = 0;
-        double errors = 0;
-        for (StatusDetails.Part task : details.tasks()) {
-            Activity.Flow flow = task.activity().flow();
-            rate += task.state() == RunState.RUNNING ? flow.recordsPerSecond() : 0;
-            errors += flow.failedRecords();
-        }
+        double rate = details.recordsPerSecond();
+        double errors = details.failedRecords();
         Long lag = details.lag();
         return lag == null
                 ? Map.of("rate", rate, "errors", errors)

@@ -101,7 +101,8 @@ public final class ApplyCommand extends RestCommand {
         ApplyRequest request = plan.request(deployment, !invocation.has("skip-topics"), flags);
         ApplyReport report = deployer.apply(request, plan.artifacts());
         return declaration.kind() == Declaration.Kind.PIPELINE
-                ? deployer.storeOutline(request, Outline.of(plan), deployer.withUndeclaredParts(request, report))
+                ? deployer.storeOutline(
+                        request, plan.graph().name(), Outline.of(plan), deployer.withUndeclaredParts(request, report))
                 : report;
     }
 }

@@ -5,8 +5,8 @@ import { html } from '../lib/preact.js';
 /** @type {[Tone, RegExp][]} */
 const TONES = [
   ['good', /^(running|stable|healthy|online|in sync)$/],
-  ['info', /^(finished|done|completed|leader|starting|restoring|live)$/],
-  ['warn', /rebalanc|^(restarting|retrying|unassigned|assigning|reconciling|degraded|under replicated)$/],
+  ['info', /^(finished|done|completed|leader|starting|waiting|restoring|live)$/],
+  ['warn', /rebalanc|^(restarting|retrying|stalled|unassigned|assigning|reconciling|degraded|under replicated)$/],
   ['bad', /^(failed|error|dead|offline|unhealthy|fenced)$/],
 ];
 

@@ -4,12 +4,14 @@ import {
 } from '../../ui/index.js';
 
 /** @typedef {{id: string, state: string, timestamp: number, origin: string | null, stage: string | null, error: string | null}} Letter */
-/** @typedef {{topic: string, counts: {PENDING: number, REPLAYED: number, UNCLAIMED: number}, letters: Letter[]}} Listing */
+/** @typedef {{topic: string, counts: {PENDING: number, REPLAYED: number, UNCLAIMED: number}, letters: Letter[], unread?: number}} Listing */
 /** @typedef {string | {base64: string} | null} Bytes */
 /** @typedef {{letter: Letter, key: Bytes, value: Bytes, headers: {name: string, value: Bytes}[]}} Content */
 /** @typedef {{replayed: number, duplicates: number, remaining: number, failed: number, errors: Record<string, string>}} Replay */
 
 const LISTED_MAX = 1000;
+/** The offsets at the end of the queue that are read, unless the user asks for all. */
+const TAIL = 5000;
 const TRACE = '__connect.errors.exception.stacktrace';
 
 /** @param {Letter} letter */
@@ -83,19 +85,28 @@ function LetterDialog({ name, id }) {
 
 /** @param {{name: string}} props */
 function Queue({ name }) {
-  const { all, letter } = useQuery();
-  // Each request reads the whole queue, so the page does not poll.
-  const poll = useApi(path`/connectors/${name}/dead-letters`, { all: Boolean(all), limit: LISTED_MAX }, { intervalMs: 0, keep: true });
+  const { all, whole, letter } = useQuery();
+  // Each request opens clients and reads thousands of letters, so the page does not poll.
+  const query = { all: Boolean(all), limit: LISTED_MAX, tail: whole ? undefined : TAIL };
+  const poll = useApi(path`/connectors/${name}/dead-letters`, query, { intervalMs: 0, keep: true });
   /** @param {Listing} listing */
-  function draw({ topic, counts, letters }) {
+  function draw({ topic, counts, letters, unread }) {
+    const pending = unread ? 'all pending letters' : format.count(counts.PENDING, 'pending letter');
     const toolbar = html`
       <${Checkbox} label="With replayed letters" checked=${Boolean(all)}
         onChange=${(/** @type {boolean} */ on) => setQuery({ all: on ? 1 : null, page: null })} />
       <span class="grow" />
       <${Button} icon="refresh" onClick=${poll.refresh}>Refresh<//>
-      ${counts.PENDING > 0 && html`
-        <${ReplayButton} name=${name} ids=${[]} label="Replay all" title="Replay ${format.count(counts.PENDING, 'pending letter')}?" />`}`;
+      ${Boolean(counts.PENDING || unread) && html`
+        <${ReplayButton} name=${name} ids=${[]} label="Replay all" title="Replay ${pending}?" />`}`;
     return html`
+      ${unread && html`
+        <${Notice}>
+          <span class="row">
+            <span class="grow">These are the latest letters. The queue has about ${format.count(unread, 'earlier record')}.</span>
+            <${Button} disabled=${Boolean(whole)} onClick=${() => setQuery({ whole: 1 })}>${whole ? 'Counting…' : 'Count all'}<//>
+          </span>
+        <//>`}
       <${Tiles}>
         <${Tile} label="Pending" value=${format.number(counts.PENDING)} tone=${counts.PENDING ? 'warn' : undefined} />
         <${Tile} label="Replayed" value=${format.number(counts.REPLAYED)} />

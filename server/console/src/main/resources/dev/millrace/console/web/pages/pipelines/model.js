@@ -44,7 +44,7 @@ import { format, href } from '../../ui/index.js';
 /**
  * @typedef {object} Pipeline
  * @property {Summary} summary
- * @property {boolean} local whether it is that of a run
+ * @property {boolean} local whether it has no history, as that of a run
  * @property {{name: string, state: string}[]} members
  * @property {string[]} views
  * @property {Part[]} parts those of this page

@@ -1,4 +1,4 @@
-package dev.millrace.console.graph;
+package dev.millrace.console.connectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
-import dev.millrace.console.graph.Health.State;
+import dev.millrace.console.connectors.Health.State;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,10 @@
-package dev.millrace.console.graph;
+package dev.millrace.console.connectors;
 
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
-import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
-import dev.millrace.console.connectors.Traces;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -41,24 +39,22 @@ public record Health(State state, @Nullable String cause) {
         RUNNING;
 
         /** Returns whether records don't move although they should. */
-        boolean isTrouble() {
+        public boolean isTrouble() {
             return this == FAILED || this == STALLED;
+        }
+
+        public boolean isResting() {
+            return this == PAUSED || this == STOPPED;
         }
     }
 
     /** @param labels gives the name that users know for a connector */
-    static Health of(TargetState target, ConnectorStatus status, StatusDetails details, UnaryOperator<String> labels) {
+    public static Health of(
+            TargetState target, ConnectorStatus status, StatusDetails details, UnaryOperator<String> labels) {
         if (target == TargetState.STOPPED) {
             return new Health(State.STOPPED, null);
         }
-        // The trace of a connector repeats that of its tasks when all have failed.
-        Stream<Health> failures = Stream.concat(
-                status.tasks().stream()
-                        .filter(task -> task.state() == RunState.FAILED)
-                        .map(task -> failed(task.trace())),
-                status.connector().state() == RunState.FAILED
-                        ? Stream.of(failed(status.connector().trace()))
-                        : Stream.empty());
+        Stream<Health> failures = Failure.in(status).stream().map(failure -> failed(failure.cause()));
         Stream<Health> others = target == TargetState.PAUSED
                 ? Stream.of(new Health(State.PAUSED, null))
                 : Stream.concat(details.tasks().stream(), Stream.of(details.connector()))
@@ -68,8 +64,7 @@ public record Health(State state, @Nullable String cause) {
                 .orElseThrow();
     }
 
-    private static Health failed(@Nullable String trace) {
-        String cause = Traces.cause(Objects.requireNonNullElse(trace, ""));
+    private static Health failed(String cause) {
         return new Health(
                 State.FAILED, cause.length() > CAUSE_LENGTH_MAX ? cause.substring(0, CAUSE_LENGTH_MAX) + "…" : cause);
     }
