@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -46,6 +47,9 @@ public final class ConnectWorker implements AutoCloseable {
     private volatile boolean held;
     private volatile boolean closed;
     private volatile Consumer<Broadcast.LogLevel> onLogLevel = level -> {};
+    private volatile UnaryOperator<String> onPeerCall = request -> {
+        throw new ConnectException("its console is off");
+    };
 
     /** Stores the config. {@link #start} starts the worker. */
     public ConnectWorker(WorkerConfig config) {
@@ -81,6 +85,7 @@ public final class ConnectWorker implements AutoCloseable {
                 onLogLevel.accept(level);
             }
         });
+        started.storage().peers().serve(started.storage().log(), request -> onPeerCall.apply(request));
         running = started;
         if (closed) {
             started.close();
@@ -281,6 +286,11 @@ public final class ConnectWorker implements AutoCloseable {
     /** Sets the receiver of the levels that any worker broadcasts. It must not block. */
     public void onLogLevel(Consumer<Broadcast.LogLevel> listener) {
         onLogLevel = listener;
+    }
+
+    /** Sets the handler of the requests that the consoles of other workers send. It may block. */
+    public void onPeerCall(UnaryOperator<String> handler) {
+        onPeerCall = handler;
     }
 
     /** Runs a command whose config is valid and has its stored form. Internal: for the runtime's other packages. */

@@ -4,6 +4,7 @@ import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.OptionalTransactions;
+import dev.millrace.connect.worker.storage.PeerCalls;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
@@ -47,7 +48,9 @@ final class StorageSetup {
         var plan = new PlanStore(configTopic, onPlanChange);
         var offsets = new OffsetStore(config.offsetTopic().name(), Duration.ofMillis(config.offsetFlushTimeoutMs()));
         var statuses = new StatusStore(config.statusTopic().name(), config.workerId());
-        var activities = new ActivityStore(partitions.containsKey(activityTopic) ? activityTopic : null);
+        String sharedTopic = partitions.containsKey(activityTopic) ? activityTopic : null;
+        var activities = new ActivityStore(sharedTopic);
+        var peers = new PeerCalls(sharedTopic, config.workerId());
         var log = new StorageLog(
                 clients.storageConsumer(),
                 clients.storageProducer(),
@@ -60,14 +63,14 @@ final class StorageSetup {
                         config.statusTopic().name(),
                         statuses,
                         activityTopic,
-                        activities));
+                        peers.before(activities)));
         try {
             log.start(partitions);
         } catch (RuntimeException e) {
             log.close();
             throw e;
         }
-        return new WorkerStorage(log, plan, offsets, statuses, activities, configWriter(config, clients, log));
+        return new WorkerStorage(log, plan, offsets, statuses, activities, peers, configWriter(config, clients, log));
     }
 
     private static ConfigWriter configWriter(WorkerConfig config, Clients clients, StorageLog log) {

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.worker.storage.ConfigWriter;
 import dev.millrace.connect.worker.storage.OffsetStore;
+import dev.millrace.connect.worker.storage.PeerCalls;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
@@ -54,6 +55,7 @@ class OffsetRequestsTest {
                     offsets,
                     new StatusStore("status", "here:8083"),
                     new ActivityStore(null),
+                    new PeerCalls(null, "worker"),
                     ConfigWriter.direct(log, "configs"));
             var plugins = new ConfiguredPlugins(
                     worker,

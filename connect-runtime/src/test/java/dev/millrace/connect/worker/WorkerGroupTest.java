@@ -140,6 +140,21 @@ class WorkerGroupTest {
     }
 
     @Test
+    void a_worker_gets_the_answer_or_the_error_of_another() {
+        second.onPeerCall(request -> "x".repeat(Integer.parseInt(request)));
+
+        assertThat(call(second, "3")).succeedsWithin(Patience.LIMIT).isEqualTo("xxx");
+        assertThatThrownBy(call(second, "three")::join).hasMessageContaining("three");
+        assertThatThrownBy(call(second, "2000000")::join).hasMessageContaining("max.request.size");
+        assertThatThrownBy(call(first, "3")::join).hasMessageContaining("its console is off");
+    }
+
+    private static CompletableFuture<String> call(ConnectWorker callee, String request) {
+        WorkerStorage storage = first.worker().storage();
+        return storage.peers().call(storage.log(), callee.settings().workerId(), request, Patience.LIMIT);
+    }
+
+    @Test
     void only_one_of_two_concurrent_creations_succeeds() {
         List<CompletableFuture<String>> results = Stream.of(first, second)
                 .map(worker -> CompletableFuture.supplyAsync(

@@ -12,6 +12,7 @@ public record WorkerStorage(
         OffsetStore offsets,
         StatusStore statuses,
         ActivityStore activities,
+        PeerCalls peers,
         ConfigWriter configWriter)
         implements AutoCloseable {
     public Decision<PlanEvent> execute(PlanCommand command) {
@@ -24,6 +25,7 @@ public record WorkerStorage(
 
     @Override
     public void close() {
+        peers.close();
         configWriter.close();
         log.close();
     }

@@ -161,6 +161,34 @@ class DeploymentsTest {
     }
 
     @Test
+    void annotations_group_connectors_without_owning_them() {
+        first.apply(request("loose", List.of("a", "b")).withoutOwner());
+        first.apply(request("taken", List.of("a")));
+        Map<String, String> annotations = Map.of(Deployment.MEMBERS, "loose-0\ntaken-0\ngone");
+
+        new Annotations(firstWorker).put("folder", annotations);
+
+        assertThat(new Annotations(secondWorker).deployments())
+                .contains(new Deployment("folder", true, Map.of("loose-0", List.of()), annotations));
+        assertThat(second.connectors().get("loose-0").deployment()).isNull();
+        assertThatThrownBy(() -> new Annotations(firstWorker).put("taken", annotations))
+                .hasMessageStartingWith("a deployment has the folder's name taken");
+    }
+
+    @Test
+    void an_edit_of_a_connector_of_a_run_writes_no_history() {
+        first.apply(request("run", List.of("a"), Flag.NO_HISTORY));
+        firstWorker
+                .worker()
+                .setLocalDeployment(() -> new Deployment("run", true, Map.of("run-0", List.of()), Map.of()));
+
+        first.edit("run-0", request("run", List.of("b")).connectors().get(0).config(), false);
+
+        assertThat(versions(firstWorker, "run")).containsExactly("b");
+        assertThat(first.history("run-0").revisions()).isEmpty();
+    }
+
+    @Test
     void racing_rollouts_are_whole_or_refused() {
         List<ApplyReport> reports = race((worker, version) -> worker.apply(request("race", version)));
 

@@ -104,7 +104,7 @@ class DeadLetterReplayIT {
                 server.connectWorker().put("table", config);
                 awaitRows(sql, 2_999);
                 var letters = new DeadLetterRequests(server.connectWorker());
-                assertThat(letters.list("table", true, 10).letters()).hasSize(1);
+                assertThat(letters.list("table", true, 10, null).letters()).hasSize(1);
 
                 sql.execute("ALTER TABLE orders DROP CONSTRAINT strict");
                 assertThat(letters.replay("table", Set.of(), 10).replayed()).isOne();

@@ -208,6 +208,9 @@ class ConnectorsTest extends BrowserCase {
         browser.click("Close");
         act("Replay all", "Replay", "Replay 1 pending letter?");
         browser.awaitTextIn(".tiles", "Pending\n0", "Replayed\n2");
+        assertThat(server.get("/connectors/letters/dead-letters?all=true&tail=1")
+                        .body())
+                .contains("\"REPLAYED\":1", "\"id\":\"0:1\"", "\"unread\":1");
     }
 
     /** Opens an action's dialog, and confirms it. */

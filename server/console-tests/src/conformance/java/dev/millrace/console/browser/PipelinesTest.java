@@ -134,6 +134,31 @@ class PipelinesTest extends BrowserCase {
         browser.awaitText("Rollout 1");
     }
 
+    @Test
+    void rolls_back_to_an_earlier_rollout() throws Exception {
+        Path file = files.resolve("pipeline.yaml");
+        Files.writeString(
+                file,
+                Files.readString(file).replace("from: [graph-tally]", "from: [graph-tally], config: {batch.size: 77}"));
+        server.millrace("apply", files.toString(), "--url", server.url());
+        browser.open(PAGE + "?tab=history");
+
+        browser.click("Roll back to rollout 1");
+        browser.awaitTextIn("dialog", "batch.size", "77", "millrace rollback --deployment graph --to 1");
+        browser.click("Roll back");
+
+        browser.awaitText("Rolled back to 1");
+        assertThat(server.get("/connectors/graph-report/config").body()).doesNotContain("\"77\"");
+    }
+
+    @Test
+    void counts_a_malformed_row_as_a_failed_record() throws Exception {
+        Files.writeString(files.resolve("votes.csv"), "one,field,too many\n", StandardOpenOption.APPEND);
+        browser.open(PAGE);
+        browser.awaitTextIn(node("part:graph-votes"), "1 failed");
+        browser.awaitTextIn(node("topic:graph-errors"), "1 dead letter");
+    }
+
     private static void act(String verb) {
         browser.click(verb);
         browser.awaitTextIn("dialog", "millrace " + verb.toLowerCase(Locale.ROOT) + " --deployment graph");

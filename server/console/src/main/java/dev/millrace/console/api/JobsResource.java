@@ -8,6 +8,7 @@ import dev.millrace.console.jobs.JobDetails;
 import dev.millrace.console.jobs.LocalJob;
 import dev.millrace.console.jobs.StoreAnswer;
 import dev.millrace.console.jobs.TaskRow;
+import dev.millrace.console.peers.Peers;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -22,10 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class JobsResource {
 
     private final ConsoleContext context;
+    private final Peers peers;
     private final Snapshots<GroupDetails> groups;
 
     JobsResource(ConsoleContext context) {
         this.context = context;
+        this.peers = new Peers(context);
         this.groups = new Snapshots<>(
                 name -> context.cluster().snapshot(() -> context.cluster().group(name)));
     }
@@ -33,7 +36,7 @@ public final class JobsResource {
     @GET
     @Path("details")
     public JobDetails details(@QueryParam("name") @Nullable String name) {
-        return JobDetails.of(job(name));
+        return JobDetails.of(job(name), peers);
     }
 
     /** Answers null while the job's group is read for the first time. */
@@ -42,7 +45,7 @@ public final class JobsResource {
     public @Nullable Aged<List<TaskRow>> tasks(@QueryParam("name") @Nullable String name) {
         LocalJob job = job(name);
         Aged<GroupDetails> group = Aged.of(groups.get(job.config().applicationId(), SharedCluster.deadline()));
-        return group == null ? null : new Aged<>(TaskRow.of(job, group.value().partitions()), group.ageMs());
+        return group == null ? null : new Aged<>(TaskRow.of(job, group.value().partitions(), peers), group.ageMs());
     }
 
     /** Returns the rows of a key, or without one some rows of any keys. */
@@ -51,9 +54,8 @@ public final class JobsResource {
     public StoreAnswer rows(
             @QueryParam("name") @Nullable String name,
             @QueryParam("store") @Nullable String store,
-            @QueryParam("key") @Nullable String key)
-            throws InterruptedException {
-        return StoreAnswer.lookUp(job(name), Parameters.required("store", store), key);
+            @QueryParam("key") @Nullable String key) {
+        return StoreAnswer.lookUp(job(name), Parameters.required("store", store), key, peers);
     }
 
     private LocalJob job(@Nullable String name) {

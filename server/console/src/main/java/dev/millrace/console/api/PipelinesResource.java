@@ -44,7 +44,7 @@ public final class PipelinesResource {
 
     PipelinesResource(ConsoleContext context) {
         this.context = context;
-        this.views = context.closeAtStop(new Views(context::worker));
+        this.views = context.closeAtStop(new Views(context));
     }
 
     @GET
@@ -77,8 +77,10 @@ public final class PipelinesResource {
     @Path("view")
     public @Nullable Aged<ViewResult> view(@QueryParam("name") @Nullable String name, @QueryParam("index") int index) {
         Deadline deadline = Deadline.after(VIEW_WAIT);
-        return Aged.of(
-                snapshot().get(deadline).flatMap(all -> views.result(view(find(all.value(), name), index), deadline)));
+        return Aged.of(snapshot()
+                .get(deadline)
+                .flatMap(all ->
+                        views.result(new Views.Key(name, index, view(find(all.value(), name), index)), deadline)));
     }
 
     private <T> @Nullable Aged<T> answer(Deadline deadline, Function<List<LivePipeline>, T> part) {

@@ -1,43 +1,49 @@
 package dev.millrace.console.jobs;
 
-import dev.millrace.pipeline.job.JobTask;
-import dev.millrace.pipeline.job.JobTopology;
 import dev.millrace.pipeline.job.JobView;
+import dev.millrace.pipeline.job.JobTopology;
+
+import dev.millrace.console.peers.Peers;
 import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topology, stores and dropped records of a job.
+ * The topology, stores and dropped records of a job, on all workers.
  *
- * @param otherWorkers those with further instances, whose dropped records are missing here
- * @param operators null if no instance has started on this worker
+ * @param missing a line for each worker whose instances are left out
+ * @param operators null if no instance has answered
  */
 public record JobDetails(
         String applicationId,
-        List<String> otherWorkers,
+        List<String> missing,
         @Nullable List<JobTopology.Operator> operators,
         List<Store> stores,
         List<DroppedRecords.Tally> dropped) {
 
-    /** @param kind null unless a task on this worker can read it by key */
+    static final Duration WAIT = Duration.ofMillis(900);
+
+    /** @param kind null unless a running task can read it by key */
     public record Store(String name, StoreReader.@Nullable Kind kind) {}
 
-    public static JobDetails of(LocalJob job) {
-        List<JobView> views = job.local().values().stream().map(JobTask::view).toList();
+    public static JobDetails of(LocalJob job, Peers peers) {
+        Peers.Answers<DetailsQuestion.Answer> answers =
+                peers.ask(job.workers(), new DetailsQuestion(job.config().connector()), WAIT);
         Map<String, StoreReader.Kind> kinds = new HashMap<>();
         var dropped = new DroppedRecords();
-        for (JobView view : views) {
-            kinds.putAll(view.readableStores());
-            view.dropped().forEach(dropped::add);
+        JobTopology topology = null;
+        for (DetailsQuestion.Answer answer : answers.values()) {
+            kinds.putAll(answer.readableStores());
+            answer.dropped().forEach(dropped::add);
+            topology = topology == null ? answer.topology() : topology;
         }
-        JobTopology topology = views.isEmpty() ? null : views.get(0).topology();
         return new JobDetails(
                 job.config().applicationId(),
-                job.otherWorkers(),
+                answers.missing(),
                 topology == null ? null : topology.operators(),
                 topology == null
                         ? List.of()

@@ -50,14 +50,12 @@ public record LocalJob(
         return local.values().stream().findFirst();
     }
 
-    /** Returns the other workers that have an instance, as {@code host:port}. */
-    List<String> otherWorkers() {
+    /** Returns the workers that have an instance. */
+    List<String> workers() {
         return instances.stream()
                 .filter(instance -> instance.state() != RunState.UNASSIGNED)
                 .map(StatusDetails.Part::workerId)
-                .filter(id -> !id.equals(worker.settings().workerId()))
                 .distinct()
-                .sorted()
                 .toList();
     }
 }

@@ -1,82 +1,40 @@
 package dev.millrace.console.jobs;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.answer.JobFigures;
-import dev.millrace.pipeline.PipelineException;
-import dev.millrace.pipeline.job.JobTask;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.console.peers.Peers;
 import dev.millrace.pipeline.job.StoreRows;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a key in the tasks on this worker. The key is absent from the store only if the answer is settled and names no other worker.
+ * The rows of a key in the tasks on all workers. The key is absent from the store only if the answer is settled.
  *
- * @param settled false if a task here has not answered, because it is busy, moves or restores its stores
+ * @param settled false if a task has not answered
+ * @param missing a line for each worker that has not answered
  */
-public record StoreAnswer(@JsonUnwrapped StoreRows found, boolean settled, List<String> otherWorkers) {
+public record StoreAnswer(@JsonUnwrapped StoreRows found, boolean settled, List<String> missing) {
 
-    private static final Duration WAIT = Duration.ofMillis(900);
+    /** A worker waits for its threads before it answers. */
+    private static final Duration WAIT = StoreQuestion.WAIT.plusMillis(600);
 
-    /**
-     * Asks the threads of the job's instances.
-     *
-     * @param key null for some rows of any keys
-     * @throws RequestRefusedException if the job has no such store, or the text is no key of it
-     */
-    public static StoreAnswer lookUp(LocalJob job, String store, @Nullable String key) throws InterruptedException {
-        if (job.anyLocal()
-                .filter(instance -> !instance.view().topology().storeNames().contains(store))
-                .isPresent()) {
-            throw RequestRefusedException.notFound("Job " + job.config().connector() + " has no store " + store);
-        }
-        boolean settled = isSettled(job);
-        List<CompletableFuture<StoreRows>> answers = job.local().values().stream()
-                .flatMap(instance -> instance.view().lookUp(store, key).stream())
-                .toList();
-        long deadlineNs = System.nanoTime() + WAIT.toNanos();
-        StoreRows found = StoreRows.NONE;
-        try {
-            for (CompletableFuture<StoreRows> answer : answers) {
-                try {
-                    found = found.plus(answer.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS));
-                } catch (TimeoutException e) {
-                    settled = false;
-                }
-            }
-        } catch (ExecutionException e) {
-            throw refusal(job, store, e);
-        } finally {
-            answers.forEach(answer -> answer.cancel(false));
-        }
-        return new StoreAnswer(found, settled && isSettled(job), found.global() ? List.of() : job.otherWorkers());
-    }
-
-    /** Returns whether each instance that is here or should be here runs all its tasks. */
-    private static boolean isSettled(LocalJob job) {
-        String worker = job.worker().settings().workerId();
-        long expected = job.instances().stream()
-                .filter(instance -> instance.workerId().equals(worker))
-                .count();
-        return job.local().size() >= expected
-                && job.local().values().stream()
-                        .map(JobTask::figures)
-                        .allMatch(figures -> figures.phase() == JobFigures.Phase.PROCESSING);
-    }
-
-    private static RequestRefusedException refusal(LocalJob job, String store, ExecutionException failure) {
-        return failure.getCause() instanceof PipelineException refused
-                ? new RequestRefusedException(400, refused.getMessage())
-                : new RequestRefusedException(
-                        500,
-                        job.worker()
-                                .worker()
-                                .secrets()
-                                .hide("Store " + store + " can't be read: " + failure.getCause()));
+    /** @param key null for some rows of any keys */
+    public static StoreAnswer lookUp(LocalJob job, String store, @Nullable String key, Peers peers) {
+        Peers.Answers<StoreQuestion.Answer> answers =
+                peers.ask(job.workers(), new StoreQuestion(job.config().connector(), store, key), WAIT);
+        StoreRows found =
+                answers.values().stream().map(StoreQuestion.Answer::found).reduce(StoreRows.NONE, StoreRows::plus);
+        // The tasks of a dead instance have no owner until its session ends, while the other instances run undisturbed.
+        boolean allAlive = !job.instances().isEmpty()
+                && job.instances().stream()
+                        .allMatch(instance ->
+                                instance.state() == RunState.RUNNING || instance.state() == RunState.PAUSED);
+        return new StoreAnswer(
+                found,
+                allAlive
+                        && answers.missing().isEmpty()
+                        && answers.values().stream().allMatch(StoreQuestion.Answer::settled),
+                answers.missing());
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.console.jobs;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.console.cluster.groups.GroupPartition;
+import dev.millrace.console.peers.Peers;
 import dev.millrace.pipeline.job.JobTask;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task of a job: one partition of the topics that a sub-topology reads.
  *
- * @param id such as {@code 1_3}; null without an instance on this worker, and then each topic has its own row
+ * @param id such as {@code 1_3}; null if no instance answers, and then each topic has its own row
  * @param instance null while no instance has the task, and if several have the same {@code client.id}
  * @param lag behind the last commit; null unless it is known for all topics
  */
@@ -32,18 +33,22 @@ public record TaskRow(
     private record Key(int subTopology, String topic, int partition) {}
 
     /** Groups the partitions of the job's consumer group by their tasks. */
-    public static List<TaskRow> of(LocalJob job, List<GroupPartition> partitions) {
-        Map<String, Optional<Integer>> subTopologies = new HashMap<>();
+    public static List<TaskRow> of(LocalJob job, List<GroupPartition> partitions, Peers peers) {
+        var question = new SubTopologyQuestion(
+                job.config().connector(),
+                partitions.stream().map(GroupPartition::topic).collect(Collectors.toSet()));
+        Map<String, Integer> subTopologies = new HashMap<>();
+        peers.ask(job.workers(), question, JobDetails.WAIT)
+                .values()
+                .forEach(answer -> subTopologies.putAll(answer.byTopic()));
         Map<Key, List<GroupPartition>> byTask = partitions.stream()
-                .collect(Collectors.groupingBy(partition -> subTopologies
-                        .computeIfAbsent(partition.topic(), topic -> job.anyLocal()
-                                .flatMap(local -> local.view().subTopologyOf(topic)))
+                .collect(Collectors.groupingBy(partition -> Optional.ofNullable(subTopologies.get(partition.topic()))
                         .map(sub -> new Key(sub, "", partition.partition()))
                         .orElse(new Key(-1, partition.topic(), partition.partition()))));
         Map<String, Optional<StatusDetails.Part>> byClient = new HashMap<>();
         return byTask.entrySet().stream()
                 // The group keeps the offsets of topics that an earlier topology has read.
-                .filter(task -> task.getKey().subTopology() >= 0 || job.local().isEmpty())
+                .filter(task -> task.getKey().subTopology() >= 0 || subTopologies.isEmpty())
                 .sorted(Map.Entry.comparingByKey(Comparator.comparingInt(Key::subTopology)
                         .thenComparing(Key::topic)
                         .thenComparingInt(Key::partition)))

@@ -1,2 +1,2 @@
-/** The inside of a job: its topology, tasks, stores and dropped records. All but the tasks come from the job's instances on this worker. */
+/** The inside of a job: its topology, tasks, stores and dropped records. The workers with its instances answer for them. */
 package dev.millrace.console.jobs;

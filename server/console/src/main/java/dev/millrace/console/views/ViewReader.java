@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
@@ -29,18 +30,28 @@ record ViewReader(ConnectWorker worker) {
     static final int ROWS_MAX = 1_000;
 
     private static final int VALUE_LENGTH_MAX = 200;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String URL = "connection.url";
     private static final String USER = "connection.user";
     private static final String PASSWORD = "connection.password";
     private static final Map<String, String> BUNDLED_DRIVERS =
             Map.of(ConnectorDefinition.CONNECTOR_CLASS, "dev.millrace.connector.jdbc.JdbcSinkConnector");
 
+    /** Runs the query here. An embedded database of another worker stays closed, since opening it could take its lock from the sink. */
     ViewResult read(Pipeline.View stored) {
+        return read(stored, holder -> ViewResult.absent("The database has moved to the worker " + holder));
+    }
+
+    /** @param elsewhere gets the worker in which the database is embedded, if that is another */
+    ViewResult read(Pipeline.View stored, Function<String, ViewResult> elsewhere) {
         try {
             List<ConnectorPlan> users = connectorsOf(stored);
             Pipeline.View view = resolved(stored);
-            return absence(view, users).map(ViewResult::absent).orElseGet(() -> query(view, users));
+            Optional<String> holder = otherHolder(view, users);
+            if (holder.isPresent()) {
+                return elsewhere.apply(holder.get());
+            }
+            return exists(view) ? query(view, users) : ViewResult.absent("The database does not exist yet");
         } catch (PipelineException | KafkaException e) {
             return ViewResult.failed(KnownSecrets.OF_PROCESS.hide(String.valueOf(e.getMessage())));
         }
@@ -69,22 +80,25 @@ record ViewReader(ConnectWorker worker) {
                 null);
     }
 
-    /** Opening an embedded database would create its file, or take its lock from a sink in another process. */
-    private Optional<String> absence(Pipeline.View view, List<ConnectorPlan> users) {
-        EmbeddedUrl embedded = EmbeddedUrl.of(view.url());
-        if (embedded == null && !view.url().startsWith("jdbc:h2:mem:")) {
+    private Optional<String> otherHolder(Pipeline.View view, List<ConnectorPlan> users) {
+        if (EmbeddedUrl.of(view.url()) == null && !view.url().startsWith("jdbc:h2:mem:")) {
             return Optional.empty();
         }
         StatusView statuses = worker.worker().statuses();
-        List<String> owners = users.stream()
+        List<String> holders = users.stream()
                 .flatMap(plan -> statuses.tasks(plan.name()).stream())
                 .map(ConnectorStatus.Task::workerId)
                 .toList();
-        if (!owners.isEmpty() && !owners.contains(statuses.workerId())) {
-            return Optional.of("The database is embedded in the worker " + owners.get(0) + ": open the console there");
-        }
+        return holders.contains(statuses.workerId())
+                ? Optional.empty()
+                : holders.stream().findFirst();
+    }
+
+    /** Opening an embedded database would create its file. */
+    private static boolean exists(Pipeline.View view) {
+        EmbeddedUrl embedded = EmbeddedUrl.of(view.url());
         Path file = embedded == null ? null : embedded.path();
-        return file == null || Files.exists(file) ? Optional.empty() : Optional.of("The database does not exist yet");
+        return file == null || Files.exists(file);
     }
 
     private ViewResult query(Pipeline.View view, List<ConnectorPlan> users) {

@@ -1,19 +1,21 @@
 package dev.millrace.console.views;
 
-import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.Snapshot;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.peers.Peers;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 import org.apache.kafka.common.utils.ThreadUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Shares the result of each view among all requests. A query runs only while they arrive, and once at a time. Any thread. */
 public final class Views implements AutoCloseable {
@@ -24,25 +26,38 @@ public final class Views implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newCachedThreadPool(ThreadUtils.createThreadFactory("console-view-%d", true));
 
-    private final Map<Pipeline.View, Snapshot<ViewResult>> results = new ConcurrentHashMap<>();
-    private final Supplier<ConnectWorker> worker;
+    private final Map<Key, Snapshot<ViewResult>> results = new ConcurrentHashMap<>();
+    private final ConsoleContext context;
 
-    public Views(Supplier<ConnectWorker> worker) {
-        this.worker = worker;
+    /** @param index its place under {@code show:}, from 0 */
+    public record Key(@Nullable String pipeline, int index, Pipeline.View view) {}
+
+    public Views(ConsoleContext context) {
+        this.context = context;
     }
 
     /** Returns the newest result at the deadline; empty while the first query is under way. */
-    public Optional<Snapshot.Taken<ViewResult>> result(Pipeline.View view, Deadline deadline) {
-        return results.computeIfAbsent(view, this::snapshot).get(deadline);
+    public Optional<Snapshot.Taken<ViewResult>> result(Key key, Deadline deadline) {
+        return results.computeIfAbsent(
+                        key, first -> new Snapshot<>(() -> read(key), AGE_MAX, threads, SharedCluster::nowMs))
+                .get(deadline);
     }
 
-    private Snapshot<ViewResult> snapshot(Pipeline.View view) {
-        return new Snapshot<>(() -> new ViewReader(worker.get()).read(view), AGE_MAX, threads, SharedCluster::nowMs);
+    private ViewResult read(Key key) {
+        return new ViewReader(context.worker()).read(key.view(), holder -> {
+            var question =
+                    new ViewQuestion(key.pipeline(), key.index(), key.view().query());
+            Peers.Answers<ViewResult> answers =
+                    new Peers(context).ask(List.of(holder), question, ViewReader.TIMEOUT.plusSeconds(1));
+            return answers.values().isEmpty()
+                    ? ViewResult.failed(answers.missing().get(0))
+                    : answers.values().get(0);
+        });
     }
 
     /** Forgets the results of all other views. */
     public void retain(Set<Pipeline.View> views) {
-        results.keySet().retainAll(views);
+        results.keySet().removeIf(key -> !views.contains(key.view()));
     }
 
     /** Interrupts no query, since that would close the files of an embedded database. */

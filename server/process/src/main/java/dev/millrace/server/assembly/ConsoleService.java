@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.api.ConsoleResources;
+import dev.millrace.console.api.PeerAnswers;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.history.Recorder;
@@ -52,6 +53,9 @@ final class ConsoleService implements AutoCloseable {
     void serve(Set<Object> restApi, @Nullable String registryUrl) {
         if (ConsoleAccess.of(settings) != ConsoleAccess.OFF) {
             lastHour.start();
+            if (connect.isHere()) {
+                connect.unstarted().onPeerCall(request -> PeerAnswers.answer(open(registryUrl), request));
+            }
         }
         routes.serve(() -> {
             Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
@@ -69,6 +73,9 @@ final class ConsoleService implements AutoCloseable {
     private synchronized ConsoleContext open(@Nullable String registryUrl) {
         if (closed) {
             throw new IllegalStateException("The console is being stopped");
+        }
+        if (context != null) {
+            return context;
         }
         if (connect.isHere()) {
             WorkerConfig config = connect.unstarted().settings();

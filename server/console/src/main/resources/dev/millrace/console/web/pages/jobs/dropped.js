@@ -1,5 +1,5 @@
-import { Badge, Empty, format, href, html, Notice, Section, Table } from '../../ui/index.js';
-import { Elsewhere, REASONS, shortName, WorkerLinks } from './shared.js';
+import { Badge, Empty, format, href, html, Section, Table } from '../../ui/index.js';
+import { MissingWorkers, NoInstance, REASONS, shortName } from './shared.js';
 
 /** @typedef {import('./shared.js').Sample} Sample */
 
@@ -39,10 +39,10 @@ function OperatorDrops({ tally: { operator, reason, count, samples } }) {
 
 /** @param {{inside: import('./shared.js').Inside}} props */
 export function Dropped({ inside }) {
-  const { operators, dropped, otherWorkers } = inside;
-  if (!operators) return html`<${Elsewhere} inside=${inside} />`;
+  const { operators, dropped, missing } = inside;
+  if (!operators) return html`<${NoInstance} inside=${inside} />`;
   return html`
-    ${otherWorkers.length > 0 && html`<${Notice}>These are the records of the instances on this worker.<${WorkerLinks} workers=${otherWorkers} /><//>`}
-    ${dropped.length ? dropped.map(tally => html`<${OperatorDrops} key="${tally.reason} ${tally.operator}" tally=${tally} />`) : html`
+    <${MissingWorkers} missing=${missing} />
+    ${dropped.length ? dropped.map(tally => html`<${OperatorDrops} key="${tally.reason} ${tally.operator}" tally=${tally} />`) : !missing.length && html`
       <${Empty} icon="check" title="No late or unmatched records">None since the instances' start.<//>`}`;
 }

@@ -17,8 +17,7 @@ function Content({ details }) {
   const poll = useApi('jobs/details', { name });
   /** @param {(props: {name: string, inside: Inside}) => unknown} View */
   const tab = View => () => html`<${Loaded} poll=${poll}>${(/** @type {Inside} */ inside) => html`<${View} name=${name} inside=${inside} />`}<//>`;
-  // With other workers, the sum would be only a part of the overview's.
-  const dropped = poll.data?.otherWorkers.length ? 0 : poll.data?.dropped.reduce((sum, tally) => sum + Number(tally.count), 0);
+  const dropped = poll.data?.missing.length ? 0 : poll.data?.dropped.reduce((sum, tally) => sum + Number(tally.count), 0);
   return html`
     <${Tabs} tabs=${[
       { id: 'overview', label: 'Overview', render: () => html`<${Overview} details=${details} />` },

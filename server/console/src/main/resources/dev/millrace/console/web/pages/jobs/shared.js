@@ -1,4 +1,4 @@
-import { Button, Empty, href, html, loadStyles, useLocation } from '../../ui/index.js';
+import { Empty, href, html, loadStyles, Notice } from '../../ui/index.js';
 
 await loadStyles(import.meta.resolve('./jobs.css'));
 
@@ -15,9 +15,9 @@ await loadStyles(import.meta.resolve('./jobs.css'));
  */
 /** @typedef {{operator: string, reason: 'LATE' | 'UNMATCHED' | 'UNKNOWN', count: Numeric, samples: Sample[]}} Tally */
 /**
- * @typedef {object} Inside a job as its instances on this worker show it
+ * @typedef {object} Inside a job as its instances show it
  * @property {string} applicationId
- * @property {string[]} otherWorkers
+ * @property {string[]} missing a line for each worker that has not answered
  * @property {Operator[] | null} operators
  * @property {Store[]} stores
  * @property {Tally[]} dropped
@@ -39,26 +39,18 @@ export function shortName(name) {
 }
 
 /**
- * Links to the same view in the consoles of other workers.
- * @param {{workers: string[]}} props
+ * Names the workers that an answer leaves out.
+ * @param {{missing: string[]}} props
  */
-export function WorkerLinks({ workers }) {
-  useLocation();
-  return html`
-    <span class="row worker-links">
-      ${workers.map(worker => html`
-        <${Button} key=${worker} icon="node" href="${location.protocol}//${worker}/console/${location.hash}">Open on ${worker}<//>`)}
-    </span>`;
+export function MissingWorkers({ missing }) {
+  return missing.length > 0 && html`<${Notice} tone="warn">${missing.map(line => html`<p key=${line}>${line}.</p>`)}<//>`;
 }
 
 /**
- * Stands for a view that needs an instance on this worker.
+ * Stands for a view that needs an instance.
  * @param {{inside: Inside}} props
  */
-export function Elsewhere({ inside: { otherWorkers } }) {
-  return otherWorkers.length ? html`
-    <${Empty} icon="node" title="The job runs on another worker">
-      Only a worker with an instance can show this.<${WorkerLinks} workers=${otherWorkers} />
-    <//>` : html`
+export function NoInstance({ inside: { missing } }) {
+  return missing.length ? html`<${MissingWorkers} missing=${missing} />` : html`
     <${Empty} icon="job" title="No instance has started">This appears while the job runs.<//>`;
 }

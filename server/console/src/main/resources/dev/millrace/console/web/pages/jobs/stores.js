@@ -2,7 +2,7 @@ import {
   ApiError, Button, Empty, format, html, JsonView, Loaded, Notice, SelectField, setQuery, Table, TextField, useApi, useEffect, useQuery,
   useState,
 } from '../../ui/index.js';
-import { Elsewhere, KINDS, WorkerLinks } from './shared.js';
+import { KINDS, MissingWorkers, NoInstance } from './shared.js';
 
 /** @typedef {import('./shared.js').Numeric} Numeric */
 /** @typedef {{partition: number, key: string, window: {start: Numeric, end: Numeric} | null, value: string, cut: boolean}} Row */
@@ -15,7 +15,7 @@ import { Elsewhere, KINDS, WorkerLinks } from './shared.js';
  * @property {Row[]} rows
  * @property {boolean} complete
  * @property {boolean} settled
- * @property {string[]} otherWorkers
+ * @property {string[]} missing
  */
 
 /** A longer value stands below its row. */
@@ -46,11 +46,8 @@ function Rows({ answer: { kind, global, rows }, typed }) {
  * Says why there are no rows. It calls a key absent only when all tasks have answered.
  * @param {{answer: Answer, typed?: string}} props
  */
-function NoRows({ answer: { kind, complete, settled, otherWorkers }, typed }) {
+function NoRows({ answer: { kind, complete, settled }, typed }) {
   if (!settled) return html`<${Empty} icon="clock" title="Not all tasks have answered">They are busy, restore their stores, or have failed.<//>`;
-  if (otherWorkers.length) {
-    return html`<${Empty} icon="node" title="No rows on this worker">The other tasks run elsewhere.<${WorkerLinks} workers=${otherWorkers} /><//>`;
-  }
   if (!kind) return html`<${Empty} icon="database" title="This store can't be read by key">Its operator keeps it in a form of its own.<//>`;
   if (typed === undefined) return html`<${Empty} icon="database" title=${complete ? 'The store is empty' : 'Type a key to see its rows'} />`;
   return html`<${Empty} icon="search" title=${complete ? 'The store has no such key' : 'The latest windows have no such key'} />`;
@@ -58,14 +55,13 @@ function NoRows({ answer: { kind, complete, settled, otherWorkers }, typed }) {
 
 /** @param {{answer: Answer, typed?: string}} props */
 function Result({ answer, typed }) {
-  const { kind, keyType, rows, complete, settled, otherWorkers } = answer;
+  const { kind, keyType, rows, complete, settled } = answer;
   if (!rows.length) return html`<${NoRows} answer=${answer} typed=${typed} />`;
   const extent = typed === undefined ? 'Some keys' : complete ? format.count(rows.length, 'row') : `The latest ${format.count(rows.length, 'row')}`;
   return html`
     <p class="muted">${extent}. ${kind && KINDS[kind]} store with keys of type ${keyType}. Uncommitted changes are included.</p>
     <${Rows} answer=${answer} typed=${typed} />
-    ${!settled && html`<${Notice} tone="warn">Not all tasks on this worker have answered.<//>`}
-    ${otherWorkers.length > 0 && html`<${Notice}>These are the rows on this worker.<${WorkerLinks} workers=${otherWorkers} /><//>`}`;
+    ${!settled && html`<${Notice} tone="warn">Not all tasks have answered.<//>`}`;
 }
 
 /** @param {{name: string, stores: import('./shared.js').Store[]}} props */
@@ -90,12 +86,14 @@ function LookUp({ name, stores }) {
       <${Button} kind="primary" icon="search" type="submit">Look up<//>
     </form>
     ${refusal ? html`<${Notice} tone="bad">${refusal}<//>` : html`
-      <${Loaded} poll=${poll}>${(/** @type {Answer} */ answer) => html`<${Result} answer=${answer} typed=${typed} />`}<//>`}`;
+      <${Loaded} poll=${poll}>${(/** @type {Answer} */ answer) => html`
+        <${MissingWorkers} missing=${answer.missing} />
+        <${Result} answer=${answer} typed=${typed} />`}<//>`}`;
 }
 
 /** @param {{name: string, inside: import('./shared.js').Inside}} props */
 export function Stores({ name, inside }) {
-  if (!inside.operators) return html`<${Elsewhere} inside=${inside} />`;
+  if (!inside.operators) return html`<${NoInstance} inside=${inside} />`;
   return inside.stores.length ? html`<${LookUp} name=${name} stores=${inside.stores} />` : html`
     <${Empty} icon="database" title="No stores">This job keeps no state.<//>`;
 }

@@ -1,6 +1,6 @@
 import { Graph } from '../../ui/graph.js';
 import { format, href, html, navigate } from '../../ui/index.js';
-import { Elsewhere, KINDS, REASONS, shortName } from './shared.js';
+import { KINDS, MissingWorkers, NoInstance, REASONS, shortName } from './shared.js';
 
 /** @typedef {import('./shared.js').Inside} Inside */
 /** @typedef {import('../../ui/graph.js').GraphNode} GraphNode */
@@ -81,7 +81,7 @@ function graphOf(job, { applicationId, operators, stores, dropped }) {
 
 /** @param {{name: string, inside: Inside}} props */
 export function Topology({ name, inside }) {
-  if (!inside.operators) return html`<${Elsewhere} inside=${inside} />`;
+  if (!inside.operators) return html`<${NoInstance} inside=${inside} />`;
   const { nodes, edges, links } = graphOf(name, inside);
   /** @param {string} id */
   function open(id) {
@@ -89,9 +89,7 @@ export function Topology({ name, inside }) {
     if (link) navigate(link);
   }
   return html`
+    <${MissingWorkers} missing=${inside.missing} />
     <${Graph} label="Topology" nodes=${nodes} edges=${edges} onSelect=${open} />
-    <p class="muted small">
-      A topic opens its records, and a store its look-up.
-      ${inside.otherWorkers.length > 0 && ' The counts are those of this worker.'}
-    </p>`;
+    <p class="muted small">A topic opens its records, and a store its look-up.</p>`;
 }
