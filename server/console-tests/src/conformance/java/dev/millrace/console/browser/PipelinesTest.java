@@ -10,9 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PipelinesTest extends BrowserCase {
 
     private static final String PASSWORD = "graph-s3cret";
@@ -152,11 +156,12 @@ class PipelinesTest extends BrowserCase {
     }
 
     @Test
+    @Order(1) // The restart of another test would reset the count.
     void counts_a_malformed_row_as_a_failed_record() throws Exception {
         Files.writeString(files.resolve("votes.csv"), "one,field,too many\n", StandardOpenOption.APPEND);
         browser.open(PAGE);
         browser.awaitTextIn(node("part:graph-votes"), "1 failed");
-        browser.awaitTextIn(node("topic:graph-errors"), "1 dead letter");
+        browser.awaitTextIn(node("topic:graph-malformed"), "1 dead letter");
     }
 
     private static void act(String verb) {
