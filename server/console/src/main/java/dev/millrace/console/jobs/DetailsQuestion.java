@@ -1,11 +1,10 @@
 package dev.millrace.console.jobs;
 
-import dev.millrace.pipeline.job.JobView;
-import dev.millrace.pipeline.job.JobTopology;
-
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.peers.Question;
 import dev.millrace.pipeline.job.JobTask;
+import dev.millrace.pipeline.job.JobTopology;
+import dev.millrace.pipeline.job.JobView;
 import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.util.HashMap;

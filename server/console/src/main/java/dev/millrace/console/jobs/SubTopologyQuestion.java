@@ -1,11 +1,9 @@
 package dev.millrace.console.jobs;
 
-import dev.millrace.pipeline.job.JobView;
-import dev.millrace.pipeline.job.JobTopology;
-
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.peers.Question;
 import dev.millrace.pipeline.job.JobTask;
+import dev.millrace.pipeline.job.JobView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
