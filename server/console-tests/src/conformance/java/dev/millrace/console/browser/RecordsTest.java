@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 class RecordsTest extends BrowserCase {
@@ -48,6 +51,32 @@ class RecordsTest extends BrowserCase {
                 .get();
         browser.awaitText("No records yet");
         assertThat(Files.readString(server.log())).doesNotContain("no longer assigned");
+    }
+
+    @Test
+    void reads_compressed_batches_of_large_records_and_shows_only_the_start_of_a_huge_one() throws Exception {
+        server.createTopic("records-packed", 1);
+        var settings = new HashMap<>(server.clientSettings());
+        settings.putAll(Map.of(
+                "compression.type", "zstd", "batch.size", 8 << 20, "max.request.size", 8 << 20, "linger.ms", 60_000));
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < 20; i++) {
+                producer.send(new ProducerRecord<>("records-packed", "k" + i, "x".repeat(i < 19 ? 1 << 20 : 5 << 20)));
+            }
+        }
+        browser.open("#/topics/records-packed?from=oldest");
+        browser.until(() -> assertThat(browser.texts(ROWS + " .record-key"))
+                .isEqualTo(IntStream.range(0, 20).mapToObj(i -> "k" + i).toList()));
+
+        browser.clickOn(ROWS + ":last-child");
+        browser.awaitTextIn("[aria-label=Value]", "5.24 MB", "too large for the console");
+        assertThat(browser.texts("dialog button:disabled")).containsExactly("Edit and send");
+        browser.click("Close");
+
+        browser.expectStatus(400);
+        browser.click("Download");
+        browser.click("Save");
+        browser.awaitText("Record 0:19 is too large for the console");
     }
 
     @Test

@@ -11,21 +11,21 @@ import dev.millrace.console.records.read.ConsumerPool;
 import dev.millrace.console.records.read.Partitions;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.console.records.read.Scan;
+import dev.millrace.console.records.read.ScanConsumer;
 import dev.millrace.console.records.read.Start;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 public final class Records implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Decoded JSON takes up to fifty times its size. A larger key or value is shown by its start. */
+    private static final int PART_BYTES_MAX = 4 << 20;
+
+    /** Records above this size are decoded one at a time. */
+    private static final int LARGE_BYTES = 64 << 10;
 
     /**
      * One page of a search.
@@ -60,6 +66,7 @@ public final class Records implements AutoCloseable {
     private final ConsoleContext context;
     private final Codecs codecs;
     private final ConsumerPool consumers;
+    private final Object largeRecord = new Object();
 
     public Records(ConsoleContext context) {
         this.context = context;
@@ -67,7 +74,7 @@ public final class Records implements AutoCloseable {
         this.consumers = new ConsumerPool(own -> {
             Map<String, Object> settings = context.consumerSettings();
             settings.putAll(own);
-            return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            return new ScanConsumer(settings, PART_BYTES_MAX);
         });
     }
 
@@ -77,22 +84,18 @@ public final class Records implements AutoCloseable {
         Supplier<Predicate<ConsumerRecord<byte[], byte[]>>> filters =
                 () -> RecordFilter.of(search.key(), search.filter(), decoder, codecs);
         // Most requests of a live view find no new record, and its first request has checked the filter.
-        var query = new Scan.Query(
-                topic,
-                search.partition(),
-                search.since() == null ? filters.get() : RecordFilter.atFirstRecord(filters),
-                search.pageSize());
+        Predicate<ConsumerRecord<byte[], byte[]>> filter =
+                search.since() == null ? filters.get() : RecordFilter.atFirstRecord(filters);
+        Function<ConsumerRecord<byte[], byte[]>, Boolean> matches = filter::test;
+        var query = new Scan.Query(topic, search.partition(), record -> decode(record, matches), search.pageSize());
         Start start = search.start(Instant.now());
         return consumers.use(view.uncommitted(), consumer -> {
             Scan scan = scan(consumer, query, start);
             Scan.Page page = scan.next(query.pageSize());
-            Stream<ShownRecord> shown = page.records().stream().map(decoder::show);
+            Stream<ShownRecord> shown = page.records().stream().map(record -> decode(record, decoder::show));
             return new Found(
                     search.lines() ? List.of() : shown.map(ShownRecord::preview).toList(),
-                    search.lines()
-                            ? shown.map(record -> RecordLines.write(topic, record))
-                                    .toList()
-                            : List.of(),
+                    search.lines() ? shown.map(record -> line(topic, record)).toList() : List.of(),
                     page.tally().examined(),
                     page.tally().failed(),
                     page.tally().firstFailure(),
@@ -105,7 +108,7 @@ public final class Records implements AutoCloseable {
         });
     }
 
-    /** Returns a whole record. */
+    /** Returns a record with its whole texts, up to the size that the console decodes. */
     public ShownRecord one(String topic, int partition, long offset, Search.View view) {
         var query = new Scan.Query(topic, partition, record -> true, 1);
         List<ConsumerRecord<byte[], byte[]>> found =
@@ -117,7 +120,25 @@ public final class Records implements AutoCloseable {
                     "partition " + partition + " of topic " + topic + " has no record at offset " + offset
                             + ": it is deleted, compacted away, not committed, or not written yet");
         }
-        return codecs.decoder(view.keyFormat(), view.valueFormat()).show(found.get(0));
+        return decode(found.get(0), codecs.decoder(view.keyFormat(), view.valueFormat())::show);
+    }
+
+    private <T> T decode(ConsumerRecord<byte[], byte[]> record, Function<ConsumerRecord<byte[], byte[]>, T> decoding) {
+        if (record.serializedKeySize() < LARGE_BYTES && record.serializedValueSize() < LARGE_BYTES) {
+            return decoding.apply(record);
+        }
+        synchronized (largeRecord) {
+            return decoding.apply(record);
+        }
+    }
+
+    /** A download is exact, or it fails. */
+    private static String line(String topic, ShownRecord record) {
+        if (record.cut()) {
+            throw RequestRefusedException.badRequest("Record " + record.partition() + ":" + record.offset()
+                    + " is too large for the console: save the records with millrace tail");
+        }
+        return RecordLines.write(topic, record);
     }
 
     /** Sends a record with a producer of its own, so that none stays open. */

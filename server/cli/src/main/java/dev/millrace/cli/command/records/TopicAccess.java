@@ -9,7 +9,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.Sender;
 import dev.millrace.console.records.format.Format;
-import dev.millrace.console.records.read.ConsumerPool;
+import dev.millrace.console.records.read.ScanConsumer;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.Logs;
 import java.time.Duration;
@@ -17,12 +17,10 @@ import java.util.Map;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The brokers, the registry and the formats that the options of a command name, and the clients for them. */
@@ -32,6 +30,8 @@ final class TopicAccess {
 
     /** Long enough for the election of a new leader. */
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final int FETCH_BYTES = 4 << 20;
 
     /** Work with a consumer. */
     interface Reading<T> {
@@ -52,8 +52,9 @@ final class TopicAccess {
     }
 
     static Options addOptions(Options options) {
-        options.addOption(Command.valued("key-format", "FORMAT", "One of " + Format.names() + ". Default: auto."))
-                .addOption(Command.valued("value-format", "FORMAT", "The same for values."));
+        String formats = "One of " + Format.names() + ". Default: auto.";
+        options.addOption(Command.valued("key-format", "FORMAT", formats))
+                .addOption(Command.valued("value-format", "FORMAT", formats));
         return BrokerOptions.addTo(options).addOption(RegistryOptions.url());
     }
 
@@ -83,10 +84,8 @@ final class TopicAccess {
 
     <T> T withConsumer(boolean uncommitted, Reading<T> reading) throws InterruptedException {
         brokers.admin(Map.of()).close(Duration.ZERO); // Explains an address or a setting that can't work.
-        var consumer = new KafkaConsumer<>(
-                brokers.config(ConsumerPool.settings(uncommitted)),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        var consumer =
+                new ScanConsumer(brokers.config(ScanConsumer.settings(uncommitted, FETCH_BYTES)), Integer.MAX_VALUE);
         try {
             return reading.with(consumer);
         } catch (TimeoutException | AuthenticationException e) {

@@ -8,6 +8,7 @@ import dev.millrace.schemas.client.WireFormat;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -37,7 +38,13 @@ final class PayloadDecoder {
         this.enveloped = Codecs.json(part, true);
     }
 
-    Decoded decode(String topic, Headers headers, byte[] bytes, Format format) {
+    /** @param size the bytes in the topic; more than the given ones if the consumer has cut them */
+    Decoded decode(ConsumerRecord<?, ?> record, byte[] bytes, int size, Format format) {
+        if (bytes.length < size) {
+            return unreadable(bytes, "the " + part + " is too large for the console: read it with millrace tail");
+        }
+        String topic = record.topic();
+        Headers headers = record.headers();
         try {
             return switch (format) {
                 case AUTO -> detect(topic, headers, bytes);

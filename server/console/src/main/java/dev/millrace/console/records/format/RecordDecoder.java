@@ -22,13 +22,13 @@ public final class RecordDecoder {
     }
 
     public @Nullable Decoded key(ConsumerRecord<byte[], byte[]> record) {
-        return record.key() == null ? null : keys.decode(record.topic(), record.headers(), record.key(), keyFormat);
+        return record.key() == null ? null : keys.decode(record, record.key(), record.serializedKeySize(), keyFormat);
     }
 
     public @Nullable Decoded value(ConsumerRecord<byte[], byte[]> record) {
         return record.value() == null
                 ? null
-                : values.decode(record.topic(), record.headers(), record.value(), valueFormat);
+                : values.decode(record, record.value(), record.serializedValueSize(), valueFormat);
     }
 
     public static @Nullable Decoded header(Header header) {
@@ -48,7 +48,11 @@ public final class RecordDecoder {
                 headers,
                 record.serializedKeySize(),
                 record.serializedValueSize(),
-                false);
+                isCut(record.key(), record.serializedKeySize()) || isCut(record.value(), record.serializedValueSize()));
+    }
+
+    private static boolean isCut(byte @Nullable [] bytes, int size) {
+        return bytes != null && bytes.length < size;
     }
 
     private static @Nullable Payload payload(@Nullable Decoded decoded) {

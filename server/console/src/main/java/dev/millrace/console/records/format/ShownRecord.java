@@ -34,7 +34,7 @@ public record ShownRecord(
                                 .text(),
                         preview(header.value())))
                 .toList();
-        boolean shortened = isLong(key) || isLong(value) || !first.equals(headers);
+        boolean shortened = cut || isLong(key) || isLong(value) || !first.equals(headers);
         return new ShownRecord(
                 partition, offset, timestamp, preview(key), preview(value), first, keyBytes, valueBytes, shortened);
     }

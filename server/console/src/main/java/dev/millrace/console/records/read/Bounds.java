@@ -9,12 +9,14 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The first offsets and the ends of the partitions that a scan reads, at one moment. One thread. */
 final class Bounds {
 
     private static final int WIDTH_MIN = 16;
+    private static final Duration FIRST_TRY = Duration.ofSeconds(1);
 
     private final Consumer<byte[], byte[]> consumer;
     private final String topic;
@@ -37,9 +39,19 @@ final class Bounds {
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
         consumer.assign(partitions); // Or else it logs a warning for each end.
-        beginnings = consumer.beginningOffsets(partitions, timeout);
+        beginnings = findBeginnings();
         // For a consumer of committed records, a partition ends before its first open transaction.
         ends = consumer.endOffsets(partitions, timeout);
+    }
+
+    /** A consumer whose metadata still has a deleted topic would ask for its offsets until the timeout. */
+    private Map<TopicPartition, Long> findBeginnings() {
+        try {
+            return consumer.beginningOffsets(partitions, FIRST_TRY);
+        } catch (TimeoutException e) {
+            Partitions.of(consumer, topic, timeout);
+            return consumer.beginningOffsets(partitions, timeout);
+        }
     }
 
     int partitionsOfTopic() {

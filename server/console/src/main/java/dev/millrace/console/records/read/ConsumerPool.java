@@ -1,15 +1,5 @@
 package dev.millrace.console.records.read;
 
-import static org.apache.kafka.clients.consumer.ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.FETCH_MAX_BYTES_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.ISOLATION_LEVEL_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.METADATA_MAX_AGE_CONFIG;
-import static org.apache.kafka.clients.consumer.ConsumerConfig.RETRY_BACKOFF_MS_CONFIG;
-
 import dev.millrace.connect.worker.RequestRefusedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,6 +20,12 @@ public final class ConsumerPool implements AutoCloseable {
     private static final int CONSUMERS_MAX = 4;
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
+    /**
+     * Responses of this size die in the young generation of an idle server's heap. Larger ones are promoted, and one long search
+     * makes the whole heap resident.
+     */
+    private static final int FETCH_BYTES = 256 << 10;
+
     private final Function<Map<String, Object>, Consumer<byte[], byte[]>> consumers;
     private final Semaphore loans = new Semaphore(CONSUMERS_MAX, true);
     private final Deque<Consumer<byte[], byte[]>> idleCommitted = new ArrayDeque<>();
@@ -41,39 +37,16 @@ public final class ConsumerPool implements AutoCloseable {
         this.consumers = consumers;
     }
 
-    /** Returns the settings of a consumer for scans. It has no group, and creates no topic. */
-    public static Map<String, Object> settings(boolean uncommitted) {
-        return Map.of(
-                ISOLATION_LEVEL_CONFIG,
-                uncommitted ? "read_uncommitted" : "read_committed",
-                ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                false,
-                ENABLE_AUTO_COMMIT_CONFIG,
-                false,
-                // Retention may delete the records at a scan's position.
-                AUTO_OFFSET_RESET_CONFIG,
-                "earliest",
-                // A fetch that waits at the end of one partition holds up the next fetch from its broker.
-                FETCH_MAX_WAIT_MS_CONFIG,
-                5,
-                FETCH_MAX_BYTES_CONFIG,
-                4 << 20,
-                MAX_PARTITION_FETCH_BYTES_CONFIG,
-                512 << 10,
-                // Each change of the topic waits this long for its metadata.
-                RETRY_BACKOFF_MS_CONFIG,
-                10,
-                METADATA_MAX_AGE_CONFIG,
-                10_000);
-    }
-
     /** Runs work with a consumer that has no partitions. */
     public <T> T use(boolean uncommitted, Function<Consumer<byte[], byte[]>, T> work) {
         acquire();
         try {
             Deque<Consumer<byte[], byte[]>> idle = uncommitted ? idleUncommitted : idleCommitted;
             Consumer<byte[], byte[]> consumer = take(idle);
-            return run(consumer == null ? consumers.apply(settings(uncommitted)) : consumer, idle, work);
+            return run(
+                    consumer == null ? consumers.apply(ScanConsumer.settings(uncommitted, FETCH_BYTES)) : consumer,
+                    idle,
+                    work);
         } finally {
             loans.release();
         }

@@ -45,10 +45,10 @@ final class Fetcher {
     }
 
     /**
-     * Reads until each backward window is complete, and each forward window has advanced. After the deadline, it is enough
-     * that one has advanced.
+     * Reads until each backward window is complete, and each forward window has advanced. After the deadline, or with
+     * more than {@code keptBytesMax} in the windows, it is enough that one has advanced.
      */
-    void fill(Map<TopicPartition, Window> windows, boolean backward, long deadlineMs) {
+    void fill(Map<TopicPartition, Window> windows, boolean backward, long deadlineMs, long keptBytesMax) {
         prepare(windows);
         Set<TopicPartition> open = new HashSet<>(windows.keySet());
         long startMs = clockMs.getAsLong();
@@ -69,7 +69,11 @@ final class Fetcher {
             }
             long nowMs = clockMs.getAsLong();
             if (windows.values().stream().anyMatch(Window::hasAdvanced)) {
-                if (nowMs >= deadlineMs) {
+                if (nowMs >= deadlineMs
+                        || windows.values().stream()
+                                        .mapToLong(Window::keptBytes)
+                                        .sum()
+                                > keptBytesMax) {
                     return;
                 }
             } else if (nowMs - startMs > timeout.toMillis()) {

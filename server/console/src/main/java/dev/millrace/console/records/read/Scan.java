@@ -24,8 +24,8 @@ public final class Scan {
     /** A page starts no read after this time, and gives up a read after twice as much. */
     private static final long PAGE_MS = 500;
 
-    private static final long PAGE_BYTES_MAX = 4 << 20;
-    private static final long KEPT_BYTES_MAX = 16 << 20;
+    private static final long PAGE_BYTES_MAX = 2 << 20;
+    private static final long KEPT_BYTES_MAX = 8 << 20;
     private static final int PARTITIONS_PER_READ = 16;
 
     /**
@@ -58,6 +58,9 @@ public final class Scan {
 
     /** The lanes that have offsets left. */
     private final PriorityQueue<Lane> lanes = new PriorityQueue<>(Lane::compare);
+
+    /** Fewer after a read of large records, which would be forgotten before their turn. */
+    private long partitionsPerRead = PARTITIONS_PER_READ;
 
     /** @param timeout the longest wait for the brokers */
     public Scan(Consumer<byte[], byte[]> consumer, Query query, Start start, Duration timeout, LongSupplier clockMs) {
@@ -131,22 +134,25 @@ public final class Scan {
         List<Lane> due = lanes.stream()
                 .filter(lane -> !lane.hasMatch())
                 .sorted(Lane::compare)
-                .limit(PARTITIONS_PER_READ)
+                .limit(partitionsPerRead)
                 .toList();
         var quota = new Window.Quota(query.pageSize(), KEPT_BYTES_MAX / lanes.size());
         Map<TopicPartition, Window> windows = new LinkedHashMap<>();
         due.forEach(lane -> windows.put(partition(lane), lane.open(quota)));
         long startMs = clockMs.getAsLong();
-        fetcher.fill(windows, due.get(0).isBackward(), deadlineMs);
+        fetcher.fill(windows, due.get(0).isBackward(), deadlineMs, KEPT_BYTES_MAX);
         long elapsedMs = clockMs.getAsLong() - startMs;
 
+        long largestBytes =
+                windows.values().stream().mapToLong(Window::keptBytes).reduce(1, Math::max);
+        partitionsPerRead = Math.max(1, Math.min(PARTITIONS_PER_READ, KEPT_BYTES_MAX / largestBytes));
         due.forEach(lane -> lane.accept(requireNonNull(windows.get(partition(lane))), elapsedMs, tally));
         List<Lane> all = lanes.stream().sorted(Lane::compare).toList();
         lanes.clear();
         // Each lane keeps at least one record, however large.
         long keptBytes = 0;
         for (Lane lane : all) {
-            if (keptBytes > 2 * KEPT_BYTES_MAX) {
+            if (keptBytes > KEPT_BYTES_MAX) {
                 lane.forget();
             }
             keptBytes += lane.keptBytes();

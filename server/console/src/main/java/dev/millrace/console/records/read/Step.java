@@ -2,6 +2,7 @@ package dev.millrace.console.records.read;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +18,28 @@ record Step(
         Tally tally,
         @Nullable ConsumerRecord<byte[], byte[]> match) {
 
-    /** An estimate of the memory that a record takes beside its bytes. */
+    /** Estimates of the memory that a record and a header take beside their bytes. */
     private static final long RECORD_BYTES = 200;
+
+    private static final long HEADER_BYTES = 80;
 
     long bytes() {
         return match == null ? 0 : bytes(match);
     }
 
     static long bytes(ConsumerRecord<byte[], byte[]> record) {
-        long bytes = RECORD_BYTES + Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
-        for (Header header : record.headers()) {
-            bytes += header.key().length() + (header.value() == null ? 0 : header.value().length);
+        return RECORD_BYTES + length(record.key()) + length(record.value()) + bytes(record.headers());
+    }
+
+    static long bytes(Headers headers) {
+        long bytes = 0;
+        for (Header header : headers) {
+            bytes += HEADER_BYTES + header.key().length() + length(header.value());
         }
         return bytes;
+    }
+
+    private static int length(byte @Nullable [] part) {
+        return part == null ? 0 : part.length;
     }
 }

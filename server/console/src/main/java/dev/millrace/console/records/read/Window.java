@@ -50,6 +50,10 @@ final class Window {
         return seen;
     }
 
+    long keptBytes() {
+        return keptBytes;
+    }
+
     boolean hasOverflowed() {
         return overflowed;
     }

@@ -23,7 +23,7 @@ function RecordPanel({ topic, place, search, onEdit }) {
       <${Loaded} poll=${useRecord(topic, place, search)}>
         ${(/** @type {ShownRecord} */ record) => html`
           <div class="row">
-            <${Button} icon="edit" onClick=${() => onEdit(record)}>Edit and send<//>
+            <${Button} icon="edit" disabled=${record.cut} onClick=${() => onEdit(record)}>Edit and send<//>
             <${Button} href=${href(['topics', topic], { from: 'offset', at: offset, partition, keyFormat, valueFormat })}>Read from here<//>
             <span class="grow" />
             <${CopyButton} text=${link.href} label="Copy the link" />
