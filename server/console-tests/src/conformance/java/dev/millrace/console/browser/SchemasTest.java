@@ -23,14 +23,58 @@ class SchemasTest extends BrowserCase {
 
         browser.click("Changes");
         browser.awaitTextIn("[aria-label='Changed fields']", "note", "added");
-        browser.awaitTextIn("ins", "\"name\": \"note\"");
+        browser.awaitTextIn(".diff .good", "\"name\": \"note\"");
 
         browser.click("Change");
         browser.select("Level", "FULL");
         browser.click("Set the level");
         browser.awaitText("FULL: a new version and the latest one");
-        assertThat(server.millrace("schemas", "compatibility", subject, "--schema-registry-url", server.url()))
-                .isEqualToIgnoringNewLines("FULL");
+        assertThat(schemas("compatibility", subject)).isEqualToIgnoringNewLines("FULL");
+    }
+
+    @Test
+    void checks_a_schema_before_it_registers_it() {
+        browser.open("#/schemas");
+        browser.click("Register a schema");
+        browser.fill("Subject", "schemas-new");
+        browser.fill("Schema", "\"" + HOSTILE + "\"");
+        browser.awaitTextIn("dialog .notice", "The subject refuses this schema");
+        browser.fill("Schema", "\"int\"");
+        browser.awaitText("The subject accepts", "'\"int\"' | millrace schemas register schemas-new /dev/stdin");
+        browser.click("Register");
+        browser.awaitTextIn("main", "schemas-new", "of version 1");
+
+        browser.click("New version");
+        browser.fill("Schema", "\"string\"");
+        browser.awaitTextIn("dialog .notice", "The subject refuses this schema");
+        assertThat(browser.texts("dialog button:disabled")).containsExactly("Register");
+        browser.fill("Schema", "\"long\"");
+        browser.click("Register");
+        browser.awaitTextIn("main", "of version 2");
+        assertThat(schemas("show", "schemas-new")).isEqualToIgnoringNewLines("\"long\"");
+    }
+
+    @Test
+    void asks_before_it_deletes_a_version_or_a_subject() throws Exception {
+        RecordsTest.register("schemas-old", RecordsTest.ORDER);
+        RecordsTest.register("schemas-old", SECOND);
+        browser.open("#/schemas/schemas-old?version=2");
+        browser.click("Delete version 2");
+        browser.awaitText("millrace schemas delete schemas-old 2", "Version 1 becomes the latest");
+        browser.click("Delete the version");
+        browser.awaitTextIn("main", "of version 1");
+
+        browser.click("Delete subject");
+        browser.awaitTextIn("dialog button:disabled", "Delete the subject");
+        assertThat(schemas("show", "schemas-old")).contains("Order").doesNotContain("note");
+        browser.fill("Type the name to confirm", "schemas-old");
+        browser.click("Delete the subject");
+        browser.until(() -> assertThat(browser.link()).isEqualTo("#/schemas"));
+        assertThat(schemas("list", "schemas-old")).contains("no subjects");
+    }
+
+    private static String schemas(String command, String subject) {
+        return server.millrace("schemas", command, subject, "--schema-registry-url", server.url());
     }
 
     @Test

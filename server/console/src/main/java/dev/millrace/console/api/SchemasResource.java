@@ -8,8 +8,10 @@ import dev.millrace.console.schemas.Subjects;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -21,12 +23,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the node's registry. The page can't call a foreign one itself, and must not get its login. */
+/** Shows and changes the node's registry. The page can't call a foreign one itself, and must not get its login. */
 @Path("/console/api/schemas")
 @Produces(MediaType.APPLICATION_JSON)
 public final class SchemasResource {
 
     private static final int PAGE_SIZE_MAX = 200;
+    private static final int UNPROCESSABLE = 422;
 
     /** Each row takes a request. A distant registry leaves the last rows with their names alone. */
     private static final long DETAILS_MS = 700;
@@ -42,6 +45,9 @@ public final class SchemasResource {
     public record Listing(List<Row> items, int total, String compatibility) {}
 
     public record Subject(List<Integer> versions, SchemaVersion shown, Subjects.Compatibility compatibility) {}
+
+    /** @param conflicts the reasons why the subject would refuse a schema */
+    public record Checked(List<String> conflicts) {}
 
     /** @param level null for the level of the registry */
     public record Level(@Nullable String level) {}
@@ -111,6 +117,38 @@ public final class SchemasResource {
             subjects().setCompatibility(subject, level);
         }
         return subjects().compatibility(subject);
+    }
+
+    /** Changes nothing. A schema that is not valid is an answer here, since the page asks while the user types. */
+    @POST
+    @Path("check")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Checked check(@QueryParam("subject") @Nullable String name, Subjects.@Nullable Candidate candidate) {
+        try {
+            return new Checked(subjects()
+                    .conflicts(Parameters.required("subject", name), Parameters.required("schema", candidate)));
+        } catch (RequestRefusedException e) {
+            if (e.status() != UNPROCESSABLE) {
+                throw e;
+            }
+            return new Checked(List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    @POST
+    @Path("subject")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Subjects.Registered register(
+            @QueryParam("subject") @Nullable String name, Subjects.@Nullable Candidate candidate) {
+        return subjects().register(Parameters.required("subject", name), Parameters.required("schema", candidate));
+    }
+
+    /** Returns the deleted versions. The registry keeps their schemas for the records that name them. */
+    @DELETE
+    @Path("subject")
+    public List<Integer> delete(
+            @QueryParam("subject") @Nullable String name, @QueryParam("version") @Nullable Integer version) {
+        return subjects().delete(Parameters.required("subject", name), version, false);
     }
 
     private static Row row(String name, Optional<SchemaVersion> latest) {

@@ -1,6 +1,8 @@
 package dev.millrace.console.schemas;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +10,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.millrace.connect.worker.RequestRefusedException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,29 @@ final class SchemaText {
             return JSON.readTree(schema);
         } catch (JsonProcessingException e) {
             return MissingNode.getInstance();
+        }
+    }
+
+    /** Refuses an empty schema, and broken JSON with its place, which the answers of registries lack. */
+    static void requireSyntax(String type, String schema) {
+        if (schema.isBlank()) {
+            throw new RequestRefusedException(422, "the schema is empty");
+        }
+        if (type.equals("PROTOBUF")) {
+            return;
+        }
+        try {
+            // Avro's parser allows comments.
+            JSON.reader().with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readTree(schema);
+        } catch (JsonProcessingException e) {
+            JsonLocation place = e.getLocation();
+            throw new RequestRefusedException(
+                    422,
+                    "the schema is no JSON"
+                            + (place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr())
+                            + ": "
+                            + e.getOriginalMessage()
+                                    .replaceFirst("(?s) \\((start marker|for \\w+ starting|bound as).*", ""));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class Subjects {
             "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE");
 
     private static final Set<Integer> SOFT_DELETE_FIRST = Set.of(40405, 40407);
+    private static final Set<Integer> SOFT_DELETED = Set.of(40404, 40406);
     private static final Map<String, Object> IMPATIENT =
             Map.of("http.connect.timeout.ms", 2_000, "http.read.timeout.ms", 15_000, "max.retries", 0);
 
@@ -36,7 +38,15 @@ public final class Subjects {
     public record Compatibility(String level, boolean own) {}
 
     /** A schema to register. */
-    public record Candidate(String type, String schema, List<SchemaVersion.Reference> references) {}
+    public record Candidate(String type, String schema, List<SchemaVersion.Reference> references) {
+
+        /** A request may leave parts out. */
+        public Candidate {
+            type = Objects.requireNonNullElse(type, StoredSchema.AVRO);
+            schema = Objects.requireNonNullElse(schema, "");
+            references = references == null ? List.of() : List.copyOf(references);
+        }
+    }
 
     /** @param created false if the subject had the schema already */
     public record Registered(String subject, int version, int id, boolean created) {}
@@ -150,11 +160,14 @@ public final class Subjects {
     public List<Integer> delete(String subject, @Nullable Integer version, boolean permanent) {
         String path = path(subject) + (version == null ? "" : "/versions/" + version);
         Reply reply = send("DELETE", path + "?permanent=" + permanent, null);
-        if (SOFT_DELETE_FIRST.contains(reply.body().path("error_code").asInt())) {
-            throw new RequestRefusedException(
-                    409,
-                    (version == null ? "" : "version " + version + " of ") + "subject " + subject
-                            + " is not deleted yet: delete it first without --permanent");
+        int error = reply.body().path("error_code").asInt();
+        String name = (version == null ? "" : "version " + version + " of ") + "subject " + subject;
+        if (SOFT_DELETE_FIRST.contains(error)) {
+            throw RequestRefusedException.conflict(name + " is not deleted yet: delete it first without --permanent");
+        }
+        if (SOFT_DELETED.contains(error)) {
+            throw RequestRefusedException.conflict(
+                    name + " is deleted already: millrace schemas delete --permanent removes it for good");
         }
         return numbers(body(subject, reply));
     }
@@ -217,6 +230,7 @@ public final class Subjects {
     }
 
     private static ObjectNode json(Candidate candidate) {
+        SchemaText.requireSyntax(candidate.type(), candidate.schema());
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("schema", candidate.schema());
         if (!candidate.type().equals(StoredSchema.AVRO)) {
             json.put("schemaType", candidate.type());

@@ -10,7 +10,7 @@ await loadStyles(import.meta.resolve('./diff.css'));
  * @property {Setting[]} settings
  * @property {{name: string, fate: 'KEPT' | 'NEW' | 'LEFT_BEHIND'}[]} [internalTopics] the state of a job
  */
-/** @typedef {{tone: 'good' | 'bad' | 'neutral', text: string}} Line */
+/** @typedef {{tone?: 'good' | 'bad' | 'neutral', text: string}} Line without a tone if it is unchanged */
 
 const SIGNS = { good: '+', bad: '−', neutral: '~' };
 const ACTIONS = { CREATE: 'Create', UPDATE: 'Update', DELETE: 'Delete', ADOPT: 'Adopt', NONE: 'Unchanged' };
@@ -33,15 +33,23 @@ function linesOf({ name, before, after }) {
 }
 
 /**
+ * Added, removed and changed lines.
+ * @param {{lines: Line[]}} props
+ */
+export function DiffLines({ lines }) {
+  return html`
+    <div class="diff">
+      ${lines.map(({ tone, text }) => html`<div class=${tone}><span>${tone && SIGNS[tone]}</span><span>${text}</span></div>`)}
+    </div>`;
+}
+
+/**
  * The settings that differ between two configs.
  * @param {{settings: Setting[]}} props
  */
 export function Diff({ settings }) {
   const lines = settings.flatMap(linesOf);
-  return lines.length > 0 && html`
-    <div class="diff">
-      ${lines.map(({ tone, text }) => html`<div class=${tone}><span>${SIGNS[tone]}</span><span>${text}</span></div>`)}
-    </div>`;
+  return lines.length > 0 && html`<${DiffLines} lines=${lines} />`;
 }
 
 /**

@@ -6,10 +6,11 @@ import { about, command } from '../../ui/index.js';
  * @param {unknown[]} args
  * @param {Record<string, unknown>} options
  * @param {'brokers' | 'none'} via
+ * @param {string} [input] for standard input
  */
-export function withRegistry(name, args, options, via) {
+export function withRegistry(name, args, options, via, input) {
   const isDefault = /^http:\/\/(127\.0\.0\.1|localhost):8083$/.test(about.registryUrl);
-  return command(name, args, { ...options, 'schema-registry-url': isDefault ? null : about.registryUrl || null }, { via });
+  return command(name, args, { ...options, 'schema-registry-url': isDefault ? null : about.registryUrl || null }, { via, input });
 }
 
 /**

@@ -1,4 +1,5 @@
 import { Badge, html, Loaded, Table, useApi } from '../../ui/index.js';
+import { DiffLines } from '../connectors/diff.js';
 
 /** @typedef {{path: string, before: string | null, after: string | null}} Change */
 /** @typedef {{mark: string, text: string}} Line */
@@ -10,10 +11,7 @@ function kind({ before, after }) {
 }
 
 /** @param {Line} line */
-function drawLine({ mark, text }) {
-  const tag = { '+': 'ins', '-': 'del' }[mark] ?? 'span';
-  return html`<${tag}>${mark} ${text}<//>`;
-}
+const toned = ({ mark, text }) => ({ tone: { '+': 'good', '-': 'bad' }[mark], text });
 
 /**
  * The difference between two versions, by field and by line.
@@ -31,6 +29,6 @@ export function Difference({ subject, from, to }) {
     <${Loaded} poll=${useApi('schemas/difference', { subject, from, to }, { intervalMs: 0 })}>
       ${(/** @type {{fields: Change[], lines: Line[]}} */ { fields, lines }) => html`
         ${fields.length > 0 && html`<${Table} label="Changed fields" columns=${columns} rows=${fields} />`}
-        <div class="code schema-lines"><pre tabindex="0">${lines.map(drawLine)}</pre></div>`}
+        <${DiffLines} lines=${lines.map(toned)} />`}
     <//>`;
 }

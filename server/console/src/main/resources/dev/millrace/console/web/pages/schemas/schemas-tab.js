@@ -1,4 +1,5 @@
 import { about, Empty, href, html, Loaded, Segmented, setQuery, useApi, useQuery } from '../../ui/index.js';
+import { RegisterButton } from './register.js';
 import { SubjectView } from './subject-view.js';
 
 /** @param {{topic: string}} props */
@@ -11,6 +12,7 @@ function TopicSubjects({ topic }) {
       return html`
         <${Empty} icon="schema" title="No schemas">
           The registry has no subject ${topic}-value or ${topic}-key. <a href=${href(['schemas'])}>All subjects</a>
+          <p><${RegisterButton} subject="${topic}-value" /></p>
         <//>`;
     }
     const part = parts.find(each => each === query.part) ?? parts[0];
@@ -22,7 +24,7 @@ function TopicSubjects({ topic }) {
             onChange=${(/** @type {string} */ chosen) => setQuery({ part: chosen, version: null, from: null })} />`}
         <span class="muted">Subject <a href=${href(['schemas', subject])}>${subject}</a></span>
       </div>
-      <${SubjectView} key=${subject} subject=${subject} />`;
+      <${SubjectView} key=${subject} subject=${subject} onDeleted=${() => setQuery({ part: null, version: null, from: null })} />`;
   }
   return html`<${Loaded} poll=${useApi('schemas/topic', { topic }, { intervalMs: 10_000 })}>${draw}<//>`;
 }

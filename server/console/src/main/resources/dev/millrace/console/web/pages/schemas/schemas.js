@@ -1,6 +1,5 @@
-import { Command, Empty, format, href, html, PagedTable, PageHeader } from '../../ui/index.js';
-import { withRegistry } from '../records/commands.js';
-import { typeLabel } from './subject-view.js';
+import { Empty, format, href, html, navigate, PagedTable, PageHeader } from '../../ui/index.js';
+import { RegisterButton, typeLabel } from './register.js';
 
 /** @typedef {{subject: string, version: number | null, id: number | null, type: string | null}} Row */
 
@@ -12,14 +11,16 @@ const COLUMNS = [
   { key: 'id', label: 'Id', numeric: true },
 ];
 
+/** @param {import('./register.js').Registered} registered */
+const openVersion = ({ subject, version }) => navigate(href(['schemas', subject], { version }));
+
 export default function Schemas() {
   const empty = html`
     <${Empty} icon="schema" title="No schemas yet">
-      Pipelines register theirs when they write Avro. This adds one by hand:
-      <${Command} text=${withRegistry('schemas register', ['orders-value', 'order.avsc'], {}, 'none')} />
+      Pipelines register theirs when they write Avro.
     <//>`;
   return html`
-    <${PageHeader} title="Schemas" />
+    <${PageHeader} title="Schemas"><${RegisterButton} onDone=${openVersion} /><//>
     <${PagedTable} route="schemas" label="Subjects" columns=${COLUMNS} rowKey=${(/** @type {Row} */ row) => row.subject} intervalMs=${10_000}
       empty=${empty} summary=${(/** @type {{total: number, compatibility: string}} */ { total, compatibility }) => html`
         <p class="muted">${format.count(total, 'subject')} · the registry's compatibility level is ${compatibility}</p>`} />`;

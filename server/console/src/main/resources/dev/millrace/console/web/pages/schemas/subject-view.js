@@ -3,16 +3,15 @@ import {
 } from '../../ui/index.js';
 import { withRegistry } from '../records/commands.js';
 import { Compatibility } from './compatibility.js';
+import { DeleteButtons } from './delete.js';
 import { Difference } from './difference.js';
+import { RegisterButton, typeLabel } from './register.js';
 
 await loadStyles(import.meta.resolve('./schemas.css'));
 
 /** @typedef {{path: string, type: string, optional: boolean, defaultValue: string | null, doc: string | null}} Field */
 /** @typedef {{name: string, subject: string, version: number}} Reference */
 /** @typedef {{version: number, id: number, type: string, schema: string, references: Reference[], fields: Field[]}} Version */
-
-/** @param {string} type */
-export const typeLabel = type => ({ AVRO: 'Avro', JSON: 'JSON Schema', PROTOBUF: 'Protobuf' })[type] ?? type;
 
 /** @param {{fields: Field[]}} props */
 function Fields({ fields }) {
@@ -58,13 +57,19 @@ function VersionView({ subject, versions, shown }) {
 
 /**
  * A subject: its level, and the version in the address as fields, as text, or beside another one.
- * @param {{subject: string}} props
+ * @param {{subject: string, onDeleted: () => void}} props
  */
-export function SubjectView({ subject }) {
+export function SubjectView({ subject, onDeleted }) {
   const poll = useApi('schemas/subject', { subject, version: useQuery().version }, { intervalMs: 10_000, keep: true });
   return html`
     <${Loaded} poll=${poll}>
       ${(/** @type {{versions: number[], shown: Version, compatibility: {level: string, own: boolean}}} */ { versions, shown, compatibility }) => html`
+        <div class="row">
+          <${RegisterButton} subject=${subject} basis=${shown}
+            onDone=${(/** @type {import('./register.js').Registered} */ { version }) => setQuery({ version, from: null })} />
+          <span class="grow" />
+          <${DeleteButtons} subject=${subject} versions=${versions} version=${shown.version} onDeleted=${onDeleted} />
+        </div>
         <div class="card">
           <${Properties} items=${[
             ['Type', typeLabel(shown.type)],
