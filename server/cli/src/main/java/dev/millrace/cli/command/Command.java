@@ -36,6 +36,16 @@ public interface Command {
         return flag("dry-run", "Show the changes, and make none.");
     }
 
+    /** Returns an option with a value that also has a short name, such as {@code -n}. */
+    static Option valued(char letter, String name, String value, String description) {
+        return Option.builder(String.valueOf(letter))
+                .longOpt(name)
+                .hasArg()
+                .argName(value)
+                .desc(description)
+                .get();
+    }
+
     /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */
     static Option valued(String name, String value, String description) {
         return Option.builder()

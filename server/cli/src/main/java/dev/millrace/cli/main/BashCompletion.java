@@ -3,6 +3,7 @@ package dev.millrace.cli.main;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 
 /** Describes the commands to {@code completion.bash}. */
@@ -21,12 +22,12 @@ final class BashCompletion extends CompletionScript {
     List<String> assignments(List<Subcommand> subcommands, Collection<Option> options, List<Candidates> arguments) {
         return List.of(
                 array("subcommands", subcommands.stream().map(Subcommand::word)),
-                array("options", options.stream().map(BashCompletion::option)),
+                array("options", options.stream().flatMap(BashCompletion::option)),
                 array("operands", arguments.stream().map(BashCompletion::kind)));
     }
 
-    private static String option(Option option) {
-        return "--" + option.getLongOpt() + (option.hasArg() ? "=" + kind(Candidates.of(option)) : "");
+    private static Stream<String> option(Option option) {
+        return names(option).map(name -> name + (option.hasArg() ? "=" + kind(Candidates.of(option)) : ""));
     }
 
     private static String kind(Candidates candidates) {

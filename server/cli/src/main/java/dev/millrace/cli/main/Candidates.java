@@ -3,6 +3,7 @@ package dev.millrace.cli.main;
 import dev.millrace.cli.command.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.cli.Option;
@@ -10,8 +11,8 @@ import org.apache.commons.cli.Option;
 /** The words that a shell offers for a value. They follow from the value's name and description in the help. */
 sealed interface Candidates {
 
-    /** Finds the choices at the start of a description such as {@code text or json: the format}. */
-    Pattern CHOICES = Pattern.compile("^([a-z-]+(?:, [a-z-]+)*) or ([a-z-]+)[:.]");
+    /** Finds the choices at the start of a description such as {@code text or json: the format}, or {@code One of a, b.} */
+    Pattern CHOICES = Pattern.compile("^(?:([a-z-]+(?:, [a-z-]+)* or [a-z-]+)|One of ([\\w-]+(?:, [\\w-]+)+))[:.]");
 
     /** Candidates that need no further facts. */
     enum Plain implements Candidates {
@@ -28,7 +29,8 @@ sealed interface Candidates {
     static Candidates of(Option option) {
         Matcher choices = CHOICES.matcher(option.getDescription());
         if (choices.find()) {
-            return new Words(List.of((choices.group(1) + ", " + choices.group(2)).split(", ", -1)));
+            String words = Objects.requireNonNullElse(choices.group(1), choices.group(2));
+            return new Words(List.of(words.split(", | or ", -1)));
         }
         return option.getLongOpt().equals("deployment") ? new Names("deployments") : named(option.getArgName());
     }
@@ -71,6 +73,7 @@ sealed interface Candidates {
             case "FOLDER" -> Plain.FOLDER;
             case "TOPIC" -> new Names("topics");
             case "GROUP" -> new Names("groups");
+            case "SUBJECT" -> new Names("subjects");
             case "CONNECTOR" -> new Names("connectors");
             default -> Plain.NONE;
         };

@@ -66,6 +66,12 @@ abstract class CompletionScript {
                 : known.toList();
     }
 
+    /** A short name is listed only if a value follows it, which must not count as an argument. */
+    static Stream<String> names(Option option) {
+        String name = "--" + option.getLongOpt();
+        return option.getOpt() != null && option.hasArg() ? Stream.of(name, "-" + option.getOpt()) : Stream.of(name);
+    }
+
     static String array(String name, Stream<String> items) {
         return items.map(CompletionScript::quoted).collect(Collectors.joining(" ", name + "=(", ")"));
     }

@@ -26,15 +26,18 @@ final class ZshCompletion extends CompletionScript {
                 array(
                         "subcommands",
                         subcommands.stream().map(command -> command.word() + ":" + summary(command.description()))),
-                array("specs", Stream.concat(options.stream().map(ZshCompletion::option), operands)));
+                array("specs", Stream.concat(options.stream().flatMap(ZshCompletion::option), operands)));
     }
 
-    private static String option(Option option) {
-        String name = (option.getDescription().contains("several times") ? "*--" : "--") + option.getLongOpt();
+    private static Stream<String> option(Option option) {
+        String repeats = option.getDescription().contains("several times") ? "*" : "";
         String help = "[" + escaped(summary(option.getDescription())) + "]";
-        return option.hasArg()
-                ? name + "=" + help + ":" + escaped(option.getArgName()) + ":" + action(Candidates.of(option))
-                : name + help;
+        return names(option)
+                .map(name -> repeats
+                        + name
+                        + (option.hasArg()
+                                ? "=" + help + ":" + escaped(option.getArgName()) + ":" + action(Candidates.of(option))
+                                : help));
     }
 
     private static String action(Candidates candidates) {

@@ -76,6 +76,7 @@ _millrace() {
     if [[ $option ]]; then word=$option=$word option=''; fi
     case $word in
       --url=*) url=${word#*=} ;;
+      --schema-registry-url=*) if [[ $path == schemas* ]]; then url=${word#*=}; fi ;;
       --bootstrap-servers=* | --command-config=*) elsewhere=1 ;;
       -*) if [[ $(_millrace_kind "$word") ]]; then option=$word; fi ;;
       *)

@@ -36,6 +36,7 @@ class CompletionCommandTest {
         assertThat(complete("millrace help dlq ", "")).containsExactly("list", "show", "replay");
         assertThat(complete("millrace offsets set x --dr", "--dr")).containsExactly("--dry-run");
         assertThat(complete("millrace get --output ", "")).containsExactly("text", "json");
+        assertThat(complete("millrace tail t --value-format f", "f")).containsExactly("float32", "float64");
         assertThat(complete("millrace get --output=j", "j")).containsExactly("json");
     }
 
@@ -43,6 +44,10 @@ class CompletionCommandTest {
     void bash_asks_the_named_server_for_the_names_that_an_argument_takes() throws Exception {
         assertThat(complete("millrace dlq show --url h:1 c", "c")).containsExactly("connectors\\ of\\ h:1");
         assertThat(complete("millrace offsets set x --topic t", "t")).containsExactly("topics");
+        assertThat(complete("millrace schemas show --schema-registry-url h:1 s", "s"))
+                .containsExactly("subjects\\ of\\ h:1");
+        assertThat(complete("millrace tail --schema-registry-url h:1 t", "t")).containsExactly("topics");
+        assertThat(complete("millrace tail -n 5 t", "t")).containsExactly("topics");
         assertThat(complete("millrace pause a b d", "d")).containsExactly("deployed");
         assertThat(complete("millrace dlq show a ", "")).isEmpty();
     }

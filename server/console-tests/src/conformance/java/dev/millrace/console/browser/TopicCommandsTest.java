@@ -27,9 +27,9 @@ class TopicCommandsTest extends BrowserCase {
         server.createTopic("commands-from", 3);
         server.createTopic("commands-to", 1);
         RecordsTest.register("commands-from-value", RecordsTest.ORDER);
-        String file = file("\uFEFFa|{\"id\": 1, \"price\": 1.5}\r\n\r\na|{\"id\": 2, \"price\": 200}\r\n");
+        String file = file("\uFEFFa\t{\"id\": 1, \"price\": 1.5}\r\n\r\na\t{\"id\": 2, \"price\": 200}\r\n");
 
-        assertThat(run("produce", "commands-from", "--file", file, "--key-separator=|", "--header=h=\033[2J")
+        assertThat(run("produce", "commands-from", "--file", file, "-K", "\\t", "-H", "h=\033[2J")
                         .out())
                 .startsWith("sent 2 records");
         run(
@@ -47,7 +47,7 @@ class TopicCommandsTest extends BrowserCase {
     void sends_nothing_of_a_file_with_a_bad_line() throws Exception {
         server.createTopic("commands-bad", 1);
 
-        Outcome outcome = run("produce", "commands-bad", "--value-format=int32", "--file", file("1\n\n2.5\n"));
+        Outcome outcome = run("produce", "commands-bad", "--value-format=int32", "--file", file("1\r\r\n2.5\n"));
 
         assertThat(outcome.status()).isEqualTo(1);
         assertThat(outcome.err())
@@ -110,6 +110,20 @@ class TopicCommandsTest extends BrowserCase {
     }
 
     @Test
+    void ends_with_an_error_when_the_followed_topic_is_deleted() throws Exception {
+        server.createTopic("commands-gone", 1);
+        server.send("commands-gone", "first");
+        var out = new StringWriter();
+        var err = new StringWriter();
+        var status = CompletableFuture.supplyAsync(() -> run(out, err, "tail", "commands-gone", "-f"));
+        browser.until(() -> assertThat(out.toString()).contains("first"));
+        server.admin().deleteTopics(List.of("commands-gone")).all().get();
+
+        assertThat(status.get()).isEqualTo(1);
+        assertThat(err.toString()).endsWith("millrace: topic commands-gone has been deleted\n");
+    }
+
+    @Test
     void checks_compares_and_deletes_schemas() throws Exception {
         RecordsTest.register("commands-subject", RecordsTest.ORDER);
         String narrower = file(RecordsTest.ORDER.replace("long", "int"));
@@ -119,6 +133,10 @@ class TopicCommandsTest extends BrowserCase {
                 .isEqualTo(1);
         assertThat(run("schemas", "register", "commands-subject", narrower).err())
                 .hasLineCount(1);
+        assertThat(run("schemas", "register", "commands-subject", file("{\n\"type\": ["))
+                        .err())
+                .startsWith("millrace: the schema is no JSON at line 2, column 10: ")
+                .endsWith("expected close marker for Array\n");
         run("schemas", "compatibility", "commands-subject", "--set=none");
         assertThat(run("schemas", "register", "commands-subject", narrower).out())
                 .contains("registered as version 2");
@@ -131,6 +149,7 @@ class TopicCommandsTest extends BrowserCase {
                 .contains("not deleted yet");
         assertThat(run("schemas", "list").out()).contains("commands-subject");
         assertThat(run("schemas", "delete", "commands-subject").out()).contains("deleted versions 1, 2");
+        assertThat(run("schemas", "delete", "commands-subject").err()).contains("deleted already");
         assertThat(run("schemas").out()).doesNotContain("commands-subject");
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.console.api;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.schemas.Subjects;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -48,12 +49,16 @@ public final class NamesResource {
             case "groups" ->
                 context.admin().listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS)).valid().get().stream()
                         .map(GroupListing::groupId);
+            case "subjects" ->
+                context.schemaRegistryUrl().isEmpty()
+                        ? Stream.empty()
+                        : new Subjects(context.registrySettings()).names("").stream();
             case "connectors" -> context.worker().connectors().stream();
             case "deployments" -> new Deployments(context.worker(), InstantSource.system()).deployments().stream();
             case "deployed" -> Stream.concat(names("connectors"), names("deployments"));
             default ->
-                throw RequestRefusedException.notFound(
-                        "no names of " + kind + ": expected topics, groups, connectors, deployments or deployed");
+                throw RequestRefusedException.notFound("no names of " + kind
+                        + ": expected topics, groups, subjects, connectors, deployments or deployed");
         };
     }
 }

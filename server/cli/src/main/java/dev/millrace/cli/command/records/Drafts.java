@@ -29,7 +29,10 @@ final class Drafts {
 
     Drafts(Invocation invocation, Format keyFormat, Format valueFormat) throws UsageException {
         this.key = invocation.value("key").orElse(null);
-        this.separator = invocation.value("key-separator").orElse(null);
+        this.separator = invocation
+                .value("key-separator")
+                .map(text -> text.replace("\\t", "\t"))
+                .orElse(null);
         this.partition = invocation.number("partition", 0).orElse(null);
         this.keepsPartitions = invocation.has("keep-partitions");
         this.keyFormat = keyFormat;

@@ -12,7 +12,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines of UTF-8 that end in LF or CRLF, without a byte order mark and without the empty ones. One thread. */
+/** Reads lines of UTF-8 that end in LF, CRLF or CR, without a byte order mark and without the empty ones. One thread. */
 final class InputLines {
 
     private final InputStream in;
@@ -22,6 +22,7 @@ final class InputLines {
     private int position;
     private int limit;
     private long number;
+    private boolean afterCr;
 
     InputLines(InputStream in) {
         this.in = in;
@@ -36,12 +37,17 @@ final class InputLines {
     @Nullable
     String next() throws IOException {
         while (hasBytes()) {
+            boolean endsCrlf = afterCr && buffer[position] == '\n';
+            afterCr = false;
+            if (endsCrlf) {
+                position++;
+                continue;
+            }
             number++;
             String line = read();
             int start = number == 1 && line.startsWith("\uFEFF") ? 1 : 0;
-            int end = line.length() - (line.endsWith("\r") ? 1 : 0);
-            if (start < end) {
-                return line.substring(start, end);
+            if (start < line.length()) {
+                return line.substring(start);
             }
         }
         return null;
@@ -52,11 +58,12 @@ final class InputLines {
         boolean ended = false;
         while (!ended && hasBytes()) {
             int end = position;
-            while (end < limit && buffer[end] != '\n') {
+            while (end < limit && buffer[end] != '\n' && buffer[end] != '\r') {
                 end++;
             }
             bytes.write(buffer, position, end - position);
             ended = end < limit;
+            afterCr = ended && buffer[end] == '\r';
             position = ended ? end + 1 : end;
             if (bytes.size() > Sender.RECORD_BYTES_MAX) {
                 throw RequestRefusedException.badRequest(

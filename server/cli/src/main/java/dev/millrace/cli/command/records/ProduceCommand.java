@@ -43,19 +43,22 @@ public final class ProduceCommand extends ResultCommand {
                                 "file", "FILE", "Read the lines of this file. All are checked before one is sent."))
                         .addOption(Command.flag("tombstone", "Send a record without a value, which deletes its key.")))
                 .addOptionGroup(new OptionGroup()
-                        .addOption(Command.valued("key", "KEY", "The key of each record."))
-                        .addOption(
-                                Command.valued("key-separator", "TEXT", "Each line is a key, this text, and a value.")))
-                .addOption(
-                        Command.valued("header", "NAME=VALUE", "A header of each record. May be given several times."))
+                        .addOption(Command.valued('k', "key", "KEY", "The key of each record."))
+                        .addOption(Command.valued(
+                                'K',
+                                "key-separator",
+                                "TEXT",
+                                "Each line is a key, this text, and a value. \\t is a tab.")))
+                .addOption(Command.valued(
+                        'H', "header", "NAME=VALUE", "A header of each record. May be given several times."))
                 .addOptionGroup(new OptionGroup()
-                        .addOption(Command.valued("partition", "NUMBER", "The partition. Default: by the key."))
+                        .addOption(Command.valued('p', "partition", "NUMBER", "The partition. Default: by the key."))
                         .addOption(Command.flag(
                                 "keep-partitions", "Send records from tail to the partitions that they were in.")))
                 .addOption(Command.valued(
                         "input",
                         "KIND",
-                        "values, or records as tail --output json prints them. Default: by the first line.")));
+                        "values or records: records are lines of tail --output json. Default: by the first line.")));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.cli.command.records;
 
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.records.read.Scan;
 import dev.millrace.console.records.read.Start;
 import dev.millrace.server.UserError;
@@ -78,6 +79,8 @@ final class Tail {
                 Thread.sleep(scan.size() < query.pageSize() ? IDLE_MS : 0);
             } catch (TimeoutException e) {
                 notes.onTimeout();
+            } catch (RequestRefusedException e) {
+                throw e.status() == 404 ? new UserError("topic " + query.topic() + " has been deleted", e) : e;
             }
         }
     }

@@ -39,14 +39,11 @@ public final class TailCommand implements Command {
     public Options options() {
         Options options = new Options()
                 .addOptionGroup(new OptionGroup()
-                        .addOption(Option.builder("n")
-                                .longOpt("last")
-                                .hasArg()
-                                .argName("COUNT")
-                                .desc("Start with the last records that match. Default: " + LAST + ".")
-                                .get())
+                        .addOption(Command.valued(
+                                'n', "last", "COUNT", "Start with the last records that match. Default: " + LAST + "."))
                         .addOption(Command.flag("from-beginning", "Start with the oldest record."))
-                        .addOption(Command.valued("from-offset", "OFFSET", "Start at this offset in each partition."))
+                        .addOption(
+                                Command.valued('o', "from-offset", "OFFSET", "Start at this offset in each partition."))
                         .addOption(Command.valued(
                                 "from-time",
                                 "TIME",
@@ -56,12 +53,15 @@ public final class TailCommand implements Command {
                         .desc("Go on with new records.")
                         .get())
                 .addOption(Command.valued("limit", "COUNT", "End after this many records."))
-                .addOption(Command.valued("partition", "NUMBER", "Read only this partition."))
-                .addOption(Command.valued("key", "KEY", "Only the records with this key."))
+                .addOption(Command.valued('p', "partition", "NUMBER", "Read only this partition."))
+                .addOption(Command.valued('k', "key", "KEY", "Only the records with this key."))
                 .addOption(Command.valued(
                         "filter", "CEL", "Only the records for which this holds, such as 'value.amount > 100'."))
                 .addOption(Command.flag("uncommitted", "Also the records of open and aborted transactions."))
-                .addOption(Command.valued("output", "FORMAT", "text, or json for JSON Lines. Default: text."));
+                .addOption(Command.valued(
+                        "output",
+                        "FORMAT",
+                        "text or json: json prints JSON Lines, which produce reads. Default: text."));
         return TopicAccess.addOptions(options);
     }
 

@@ -33,7 +33,7 @@ public final class SchemasRegisterCommand extends SchemasCommand {
 
     @Override
     public String description() {
-        return "Adds the schema in a file to a subject, unless the subject has it.";
+        return "Adds the schema in a file to a subject, unless the subject has it. The file - is standard input.";
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class SchemasRegisterCommand extends SchemasCommand {
                         "TYPE=SUBJECT:VERSION",
                         "A type that another subject defines. May be given several times."))
                 .addOption(Command.valued(
-                        "type", "TYPE", "avro; on other registries also json or protobuf. Default: avro."));
+                        "type", "TYPE", "avro, json or protobuf: Millrace's registry takes only Avro. Default: avro."));
     }
 
     @Override
@@ -55,7 +55,7 @@ public final class SchemasRegisterCommand extends SchemasCommand {
         String subject = arguments.get(0);
         var candidate = new Subjects.Candidate(
                 invocation.value("type").orElse(StoredSchema.AVRO).toUpperCase(Locale.ROOT),
-                TextFile.read(Path.of(arguments.get(1))),
+                TextFile.read(Path.of(arguments.get(1).equals("-") ? "/dev/stdin" : arguments.get(1))),
                 references(invocation));
         if (invocation.has("dry-run")) {
             List<String> conflicts = subjects.conflicts(subject, candidate);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
+import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ final class AvroEncoder {
             for (Schema.Field field : type.getFields()) {
                 String name = Objects.requireNonNullElse(field.getProp(SchemaFields.NAME_PROPERTY), field.name());
                 if (given.containsKey(name)) {
+                    requireBranch(name, field.schema(), given.get(name));
                     filled.put(name, withDefaults(field.schema(), given.get(name)));
                 } else if (field.hasDefaultValue()) {
                     filled.put(name, defaultOf(field));
@@ -72,6 +74,14 @@ final class AvroEncoder {
             }
         }
         return filled;
+    }
+
+    private static void requireBranch(String field, Schema type, @Nullable Object value) {
+        boolean isBare = value != null && !(value instanceof Map) && !JsonProperties.NULL_VALUE.equals(value);
+        if (isBare && type.isUnion() && branches(type).size() > 1) {
+            throw new DataException("field " + field + " has several types: name one, as in {\""
+                    + branches(type).get(0).getName() + "\": ...}");
+        }
     }
 
     /** A union of several types is an object with a field for the chosen one. */

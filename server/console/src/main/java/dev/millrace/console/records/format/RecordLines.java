@@ -43,7 +43,8 @@ public final class RecordLines {
                 .put("partition", record.partition())
                 .put("offset", record.offset())
                 .put("timestamp", record.timestamp() < 0 ? null : Long.valueOf(record.timestamp()));
-        putText(line, "key", record.key());
+        Payload key = verbatim(record.key());
+        putText(line, "key", key);
         putText(line, "value", record.value());
         ArrayNode headers = line.putArray("headers");
         for (ShownHeader header : record.headers()) {
@@ -53,7 +54,7 @@ public final class RecordLines {
                 entry.put("format", header.value().format().toString());
             }
         }
-        putFormat(line, "key", record.key());
+        putFormat(line, "key", key);
         putFormat(line, "value", record.value());
         return line.toString();
     }
@@ -102,6 +103,15 @@ public final class RecordLines {
         return json.indexOf('\n') < 0 && json.indexOf('\r') < 0 && json.indexOf('\t') < 0
                 ? json
                 : json.strip().replaceAll("[\\r\\n\\t]\\s*", " ");
+    }
+
+    /** A key's bytes choose its partition and its place in a table, so JSON that would lose blanks is written as text. */
+    private static @Nullable Payload verbatim(@Nullable Payload key) {
+        return key != null
+                        && key.format() == Format.JSON
+                        && !oneLine(key.text()).strip().equals(key.text())
+                ? Payload.of(Format.TEXT, key.text())
+                : key;
     }
 
     private static void putText(ObjectNode into, String name, @Nullable Payload payload) {

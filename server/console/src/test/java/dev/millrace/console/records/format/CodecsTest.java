@@ -67,6 +67,15 @@ class CodecsTest {
     }
 
     @Test
+    void keeps_the_line_breaks_of_a_key() {
+        byte[] key = text(" {\n  \"id\": 1\n}");
+        String line = RecordLines.write("t", AUTO.show(record(key, null)));
+
+        assertThat(CODECS.encoder("copy").encode(RecordLines.read(line, false)).key())
+                .isEqualTo(key);
+    }
+
+    @Test
     void shows_avro_exactly_and_fills_in_defaults() {
         byte[] order = send("orders", ORDER.replace(",\"count\":2", "").replaceFirst(",\"either.*", "}"));
 
@@ -86,6 +95,8 @@ class CodecsTest {
         assertThatThrownBy(() -> send("orders", ORDER.replace(".10", ".105"))).hasMessageContaining("field price ");
         assertThatThrownBy(() -> send("orders", ORDER.replace("\"count\":2", "\"count\":\"many\"")))
                 .hasMessageStartingWith("the value can't be written as avro: field items.count ");
+        assertThatThrownBy(() -> send("orders", ORDER.replaceFirst("\\{\"string.*?}", "7")))
+                .hasMessageContaining("field either has several types");
         assertThatThrownBy(() -> send("orders", ORDER.replace("note", "nte")))
                 .hasMessageContaining("field nte is not in the schema");
     }
