@@ -1,9 +1,7 @@
 package dev.millrace.console.jobs;
 
-import dev.millrace.pipeline.job.JobView;
-import dev.millrace.pipeline.job.JobTopology;
-
 import dev.millrace.console.peers.Peers;
+import dev.millrace.pipeline.job.JobTopology;
 import dev.millrace.streams.process.DroppedRecords;
 import dev.millrace.streams.state.StoreReader;
 import java.time.Duration;
