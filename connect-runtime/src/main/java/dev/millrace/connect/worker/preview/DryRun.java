@@ -40,7 +40,7 @@ public final class DryRun implements AutoCloseable {
 
     /** See {@link Preview#records}. */
     public List<List<ObjectNode>> preview(Map<String, String> raw, int count, Duration timeout) {
-        return preview.records(raw, count, timeout);
+        return preview.records(raw, topic -> false, count, timeout);
     }
 
     /** Returns a source's first records; fewer if it has no more, or if no more come in time. */

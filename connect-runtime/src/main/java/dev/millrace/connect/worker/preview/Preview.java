@@ -14,6 +14,7 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -33,8 +34,11 @@ public final class Preview {
     /**
      * Returns the outputs of all stages for a connector's first records; fewer if no more come in time. A sink's connector
      * is not started.
+     *
+     * @param hasSecrets selects the topics that the caller may not read
      */
-    public List<List<ObjectNode>> records(Map<String, String> raw, int count, Duration timeout) {
+    public List<List<ObjectNode>> records(
+            Map<String, String> raw, Predicate<String> hasSecrets, int count, Duration timeout) {
         Map<String, String> config = secrets.resolve(raw);
         Plugin plugin = plugins.connector(config);
         if (plugin.type() == PluginType.JOB) {
@@ -52,7 +56,7 @@ public final class Preview {
             }
             Converters converters = plugins.converters(config);
             try (Transformations<SinkRecord> chain = plugins.transformations(config)) {
-                return SinkSample.take(worker, config, count, timeout).stream()
+                return SinkSample.take(worker, config, hasSecrets, count, timeout).stream()
                         .map(record -> stages(config).ofSink(record, converters, chain))
                         .toList();
             }

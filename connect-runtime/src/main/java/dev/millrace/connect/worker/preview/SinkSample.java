@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,13 +24,24 @@ final class SinkSample {
     private SinkSample() {}
 
     static List<ConsumerRecord<byte[], byte[]>> take(
-            WorkerConfig worker, Map<String, String> config, int count, Duration timeout) {
+            WorkerConfig worker,
+            Map<String, String> config,
+            Predicate<String> hasSecrets,
+            int count,
+            Duration timeout) {
         Map<String, Object> settings =
                 worker.consumerSettings(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
         settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (var reader = RecordClients.reader(settings)) {
-            TopicScan.read(reader, partitions(reader.listTopics(timeout), config), record -> {
+            List<TopicPartition> partitions = partitions(reader.listTopics(timeout), config);
+            for (TopicPartition partition : partitions) {
+                if (hasSecrets.test(partition.topic())) {
+                    throw new ConnectException(
+                            "topic " + partition.topic() + " holds secrets: leave it out of topics and topics.regex");
+                }
+            }
+            TopicScan.read(reader, partitions, record -> {
                 records.add(record);
                 return records.size() < count;
             });

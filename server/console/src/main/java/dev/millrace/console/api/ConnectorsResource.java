@@ -84,7 +84,7 @@ public final class ConnectorsResource {
     public List<List<Stage>> preview(@Nullable Map<String, String> body) {
         Map<String, String> config = Parameters.required("config", body);
         config.forEach((name, value) -> Parameters.required("value of " + name, value));
-        return previews.of(context.worker(), config);
+        return previews.of(context.worker(), config, context::hasSecrets);
     }
 
     private static long count(List<ConnectorRow> rows, Predicate<State> states) {

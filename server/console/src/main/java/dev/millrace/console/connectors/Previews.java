@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import org.apache.kafka.common.KafkaException;
 
 /** Previews configs with a running worker's plugins and stored secrets. Any thread. */
@@ -22,14 +23,18 @@ public final class Previews {
 
     private final Semaphore permits = new Semaphore(RUNNING_MAX);
 
-    /** Returns the stages of the first records. In the config, {@code [hidden]} stands for the stored secret. */
-    public List<List<Stage>> of(ConnectWorker worker, Map<String, String> config) {
+    /**
+     * Returns the stages of the first records. In the config, {@code [hidden]} stands for the stored secret.
+     *
+     * @param hasSecrets selects the topics that no preview reads
+     */
+    public List<List<Stage>> of(ConnectWorker worker, Map<String, String> config, Predicate<String> hasSecrets) {
         if (!permits.tryAcquire()) {
             throw new RequestRefusedException(429, RUNNING_MAX + " other previews are running: try again in a moment");
         }
         try {
             requireValid(worker, config);
-            return read(worker, withStoredSecrets(worker, config));
+            return read(worker, withStoredSecrets(worker, config), hasSecrets);
         } finally {
             permits.release();
         }
@@ -51,11 +56,12 @@ public final class Previews {
                 .withStoredValues(config, worker.connectors().contains(name) ? worker.config(name) : null);
     }
 
-    private static List<List<Stage>> read(ConnectWorker worker, Map<String, String> config) {
+    private static List<List<Stage>> read(
+            ConnectWorker worker, Map<String, String> config, Predicate<String> hasSecrets) {
         RunningWorker parts = worker.worker();
         try {
             return new Preview(worker.settings(), parts.plugins(), parts.secrets())
-                    .records(config, RECORDS, TIMEOUT).stream()
+                    .records(config, hasSecrets, RECORDS, TIMEOUT).stream()
                             .map(outputs -> Stage.of(outputs, parts.secrets()::hide))
                             .toList();
         } catch (KafkaException e) {
