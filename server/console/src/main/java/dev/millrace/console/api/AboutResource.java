@@ -26,6 +26,6 @@ public final class AboutResource {
                 context.hasWorker(),
                 context.schemaRegistryUrl().isPresent(),
                 context.bootstrapServers(),
-                context.schemaRegistryUrl().orElse("").replaceAll("(?<=://)[^,]*@", ""));
+                context.schemaRegistryUrl().orElse("").replaceAll("(?<=://)((?!://).)*@", ""));
     }
 }

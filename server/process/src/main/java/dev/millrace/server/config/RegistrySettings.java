@@ -18,7 +18,7 @@ public record RegistrySettings(
         @Nullable String foreignUrl, String topic, @Nullable HttpListener listener) {
 
     private static final Pattern URL = Pattern.compile("(?i)https?://[^/\\s]\\S*");
-    private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)[^,]*@");
+    private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)((?!://).)*@");
 
     /**
      * Reads and checks the settings.

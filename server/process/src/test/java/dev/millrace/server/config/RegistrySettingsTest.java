@@ -43,6 +43,7 @@ class RegistrySettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             schema.registry.url=registry:8081                           | schema.registry.url: 'registry:8081' is not of the form
             schema.registry.url=ftp://ada:secret@a                      | schema.registry.url: 'ftp://a' is not of the form
+            schema.registry.url=http://a,http://ada:se,cret@b           | schema.registry.url: 'http://a,http://b' is not of the form
             schemas.topic=a/b                                           | schemas.topic:
             schemas.topic=                                              | schemas.topic:
             schemas.listeners=8081                                      | schemas.listeners: '8081' is not of the form
