@@ -20,6 +20,9 @@ export function quote(value) {
   return `$'${escaped}'`;
 }
 
+/** Returns the address of the node's schema registry; null if it has none, or the one that commands assume. */
+export const otherRegistry = () => !about.registryUrl || DEFAULT_URL.test(about.registryUrl) ? null : about.registryUrl;
+
 /** @param {'worker' | 'brokers' | 'none'} via */
 function address(via) {
   const url = SERVER.href.replace(/\/$/, '');

@@ -2,6 +2,7 @@ import {
   Button, command, format, html, Loaded, messageOf, Notice, SearchBox, Segmented, setQuery, TextField, useLayoutEffect, usePoll,
   useQuery, useRef, useState,
 } from '../../../ui/index.js';
+import { otherRegistry } from '../../../lib/command.js';
 import { differences, fromJson, isAddress, redirectedSecrets, toJson, withValue } from './config.js';
 import { fieldsOf, loadDefinitions } from './fields.js';
 import { Groups } from './groups.js';
@@ -141,7 +142,8 @@ function Form({ plugin, stored, deployment, definitions, onApplied, onCancel }) 
     </div>
     ${dialog === 'preview' && html`
       <${PreviewDialog} config=${config} sink=${sink} onClose=${() => setDialog('')}
-        command=${command('preview', [fileOf(config.name)], {}, { via: sink ? 'brokers' : 'none' })} />`}
+        command=${command('preview', [fileOf(config.name)], { override: otherRegistry() && `schema.registry.url=${otherRegistry()}` },
+          { via: sink ? 'brokers' : 'none' })} />`}
     ${dialog === 'review' && html`
       <${ReviewDialog} config=${config} isNew=${!stored} deployment=${deployment} onClose=${() => setDialog('')}
         onApplied=${finish(() => onApplied(config.name))} />`}`;
