@@ -66,6 +66,9 @@ final class Browser implements AutoCloseable {
     private final Path downloads;
     private final List<String> expectedErrors = new ArrayList<>();
 
+    /** Whether the loaded console is that of an earlier test. */
+    private boolean isLeft;
+
     Browser(String serverUrl, Path downloads) throws IOException {
         this.url = serverUrl + "/console/";
         this.downloads = Files.createDirectories(downloads).toAbsolutePath();
@@ -77,10 +80,20 @@ final class Browser implements AutoCloseable {
         return driver;
     }
 
-    /** Opens a page, such as {@code #/topics}. */
+    /** Opens a page, such as {@code #/topics}. The first call of a test loads the console again. */
     void open(String link) {
         requireNoHostileElement();
-        driver.get(url + link);
+        if (isLeft && isInConsole()) {
+            script("history.replaceState(null, '', arguments[0])", url + link);
+            driver.navigate().refresh();
+        } else {
+            driver.get(url + link);
+        }
+        isLeft = false;
+    }
+
+    private boolean isInConsole() {
+        return String.valueOf(driver.getCurrentUrl()).startsWith(url);
     }
 
     /** Returns the address from its {@code #} on. */
@@ -211,7 +224,7 @@ final class Browser implements AutoCloseable {
         try {
             requireNoHostileElement();
         } finally {
-            driver.get("about:blank");
+            leave();
             List<String> errors = driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                     .filter(entry -> entry.getLevel().equals(Level.SEVERE))
                     .map(LogEntry::getMessage)
@@ -220,6 +233,17 @@ final class Browser implements AutoCloseable {
             expectedErrors.clear();
             assertThat(errors).as("errors in the browser's log").isEmpty();
         }
+    }
+
+    /** Ends the page's polls. It stays in the console, since Chromium starts a process for each change of the site. */
+    private void leave() {
+        if (isInConsole()) {
+            script("location.hash = '#/between/tests'");
+            awaitText("There is no such page");
+        } else {
+            driver.get("about:blank");
+        }
+        isLeft = true;
     }
 
     private void requireNoHostileElement() {

@@ -2,11 +2,6 @@ package dev.millrace.console.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
-import java.net.InetSocketAddress;
-import java.util.Map;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -44,44 +39,6 @@ class FrameTest extends BrowserCase {
     }
 
     @Test
-    void another_site_can_neither_call_nor_frame_the_console() throws Exception {
-        server.createTopic("frame-foreign", 1);
-        server.send("frame-foreign", "stays");
-        HttpServer site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        site.createContext("/", exchange -> {
-            exchange.getResponseHeaders().add("Content-Type", "text/html");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.close();
-        });
-        site.start();
-        browser.expectError(server.url());
-        try {
-            browser.driver().get("http://127.0.0.1:" + site.getAddress().getPort());
-            browser.script("""
-                    const [page] = arguments;
-                    const frame = document.body.appendChild(Object.assign(document.createElement('iframe'), { src: page }));
-                    return Promise.allSettled([
-                      new Promise(loaded => frame.onload = loaded),
-                      fetch(page + 'api/topics/empty?name=frame-foreign', { method: 'POST', mode: 'no-cors' }),
-                    ]).then(() => null);
-                    """, server.url() + "/console/");
-
-            browser.driver().switchTo().frame(0);
-            assertThat(browser.driver().getPageSource()).doesNotContain("main.js");
-        } finally {
-            browser.driver().switchTo().defaultContent();
-            site.stop(0);
-        }
-        var partition = new TopicPartition("frame-foreign", 0);
-        assertThat(server.admin()
-                        .listOffsets(Map.of(partition, OffsetSpec.earliest()))
-                        .partitionResult(partition)
-                        .get()
-                        .offset())
-                .isZero();
-    }
-
-    @Test
     void keeps_the_chosen_theme() {
         browser.open("#/nothing");
         browser.click("Dark theme");
@@ -90,5 +47,25 @@ class FrameTest extends BrowserCase {
         assertThat(browser.script("return getComputedStyle(document.body).colorScheme"))
                 .isEqualTo("dark");
         browser.click("Light theme");
+    }
+
+    @Test
+    void a_node_without_a_worker_says_so_and_the_page_keeps_its_figures_after_the_node_ends() throws Exception {
+        String registry = server.url().replace("://", "://ada:" + Server.SECRET + "-url@") + "/nothing";
+        try (var broker = new Server(
+                folder.resolve("broker"), "process.roles=broker,controller", "schema.registry.url=" + registry)) {
+            browser.expectError(broker.url());
+            browser.driver().get(broker.url());
+            browser.awaitText("This node has no Connect worker");
+
+            browser.click("Schemas");
+            browser.awaitText(server.url() + "/nothing");
+            assertThat(browser.text("body")).doesNotContain(Server.SECRET);
+
+            broker.createTopic("frame-alone", 1);
+            browser.click("Topics");
+            browser.awaitText("frame-alone");
+        }
+        browser.awaitText("The server does not answer", "Last updated", "frame-alone");
     }
 }

@@ -68,7 +68,7 @@ class JobsTest extends BrowserCase {
     }
 
     @Test
-    void lists_a_failed_job_first_and_shows_its_cause() {
+    void lists_a_failed_job_first_with_its_cause_and_deletes_it() {
         browser.open("#/jobs?q=web-");
 
         browser.until(() -> assertThat(browser.texts("tbody tr"))
@@ -77,6 +77,17 @@ class JobsTest extends BrowserCase {
                         second -> assertThat(second).contains("web-clicks", "Running")));
         browser.click("web-worst");
         browser.awaitText("no " + HOSTILE);
+
+        browser.expectStatus(404);
+        for (String action : List.of("Restart", "Stop", "Delete")) {
+            browser.click(action);
+            browser.awaitTextIn("dialog", action + " web-worst?");
+            browser.click(action);
+            browser.awaitGone("dialog");
+        }
+        browser.awaitTextIn("h1", "Jobs");
+        browser.until(
+                () -> assertThat(browser.text("tbody")).contains("web-clicks").doesNotContain("web-worst"));
     }
 
     @Test

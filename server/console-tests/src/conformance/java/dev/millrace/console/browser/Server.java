@@ -36,6 +36,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** {@code millrace server} in a process of its own, with clients that prepare the data of a test. */
 final class Server implements AutoCloseable {
 
+    /** The start of each password, in the server's settings and in those of tests. */
+    static final String SECRET = "xyzzy";
+
     private static final Pattern READY = Pattern.compile("millrace ready: bootstrap (\\S+), http ([^\\s,]+)\\s");
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -57,7 +60,10 @@ final class Server implements AutoCloseable {
                         Stream.of(
                                 "listeners=PLAINTEXT://127.0.0.1:0",
                                 "http.listeners=http://127.0.0.1:0",
-                                "connect.plugin.discovery=service_load",
+                                "connect.config.providers=file",
+                                "connect.ssl.key.password=" + SECRET + "-worker",
+                                "connect.value.converter.basic.auth.user.info=ada:" + SECRET + "-registry",
+                                "ssl.keystore.password=" + SECRET + "-broker",
                                 "log.dirs=" + this.folder.resolve("data")),
                         Stream.of(settings))
                 .flatMap(setting -> Stream.of("--override", setting));
@@ -68,6 +74,7 @@ final class Server implements AutoCloseable {
                         Stream.concat(Stream.of("server"), overrides).toArray(String[]::new)));
         try {
             addresses = await("the ready line in " + log())
+                    .failFast(() -> assertThat(Files.readString(log())).doesNotContainPattern("(?m)^millrace: "))
                     .until(
                             () -> READY.matcher(Files.readString(log()))
                                     .results()
