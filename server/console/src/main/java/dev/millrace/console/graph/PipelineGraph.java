@@ -56,7 +56,7 @@ public record PipelineGraph(
      * Returns a page, or the last one if there are fewer.
      *
      * @param figures returns those of some topics that exist, by name
-     * @param counts returns the records of a topic that has a node of its own
+     * @param counts returns the records of a topic
      */
     public static PipelineGraph of(
             LivePipeline pipeline,
@@ -112,6 +112,15 @@ public record PipelineGraph(
             return counts.apply(topics.get(0));
         }
         Long offsets = Sums.of(topics, TopicSummary::records);
-        return offsets == null ? null : new RecordCounts.Count(offsets, offsets == 0);
+        if (offsets == null || offsets > RecordCounts.OFFSETS_MAX) {
+            return offsets == null ? null : new RecordCounts.Count(offsets, false);
+        }
+        // In many small topics, the markers of transactions are a large part of the offsets.
+        List<RecordCounts.Count> each = topics.stream()
+                .map(topic -> Objects.requireNonNull(counts.apply(topic)))
+                .toList();
+        return new RecordCounts.Count(
+                each.stream().mapToLong(RecordCounts.Count::records).sum(),
+                each.stream().allMatch(RecordCounts.Count::exact));
     }
 }

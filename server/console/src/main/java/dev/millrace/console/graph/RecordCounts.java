@@ -29,9 +29,12 @@ import org.slf4j.LoggerFactory;
 public final class RecordCounts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordCounts.class);
-    private static final long OFFSETS_MAX = 10_000;
+    static final long OFFSETS_MAX = 10_000;
     private static final long BYTES_MAX = 4 << 20;
-    private static final int TOPICS_MAX = 1_000;
+    private static final int TOPICS_MAX = 5_000;
+
+    /** The remaining topics wait for the next turn, since other snapshots share the thread. */
+    private static final Duration TURN = Duration.ofSeconds(2);
 
     /** @param exact false for an estimate from the offsets */
     public record Count(long records, boolean exact) {}
@@ -76,6 +79,7 @@ public final class RecordCounts {
         if (counted.size() > TOPICS_MAX) {
             counted.clear();
         }
+        Deadline turn = Deadline.after(TURN);
         try (Consumer<byte[], byte[]> reader = RecordClients.reader(settings)) {
             for (String topic : List.copyOf(wanted.keySet())) {
                 long offsets = requireNonNull(wanted.remove(topic));
@@ -83,6 +87,9 @@ public final class RecordCounts {
                 TopicScan.read(
                         reader, TopicScan.partitions(reader, topic), record -> records.incrementAndGet() <= offsets);
                 counted.put(topic, new Counted(offsets, records.get()));
+                if (turn.hasPassed()) {
+                    break;
+                }
             }
             return true;
         } catch (KafkaException e) {

@@ -41,7 +41,7 @@ class PipelineGraphTest {
                 names -> names.stream()
                         .collect(Collectors.toMap(
                                 name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))),
-                topic -> null);
+                topic -> new RecordCounts.Count(9, true));
     }
 
     @Test
@@ -61,7 +61,7 @@ class PipelineGraphTest {
                 .filteredOn(node -> node.count() == 199)
                 .singleElement()
                 .satisfies(group -> {
-                    assertThat(group.size()).isEqualTo(new RecordCounts.Count(1_990, false));
+                    assertThat(group.size()).isEqualTo(new RecordCounts.Count(199 * 9, true));
                     assertThat(group.readers()).containsExactly("copy");
                 });
     }
