@@ -10,9 +10,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +115,8 @@ public final class SimulatedDisk implements Disk {
         }
     }
 
+    private final Set<Handle> handles = new LinkedHashSet<>();
+
     public SimulatedDisk(long seed) {
         this(seed, "memory:");
     }
@@ -130,7 +134,13 @@ public final class SimulatedDisk implements Disk {
     /** Kills the process, as with kill -9. Keeps all written data, but open files become unusable. */
     public synchronized void killProcess() {
         generation++;
+        handles.clear();
         crashAt = Long.MAX_VALUE;
+    }
+
+    /** Returns the paths of the files that the present process has open. */
+    public synchronized List<String> openFiles() {
+        return handles.stream().map(handle -> handle.path).toList();
     }
 
     /** Fails the power. Loses some or all of the data that was not forced or synced. */
@@ -320,7 +330,9 @@ public final class SimulatedDisk implements Disk {
         if (node.directory) {
             throw new IOException(path + " is a directory");
         }
-        return new Handle(path, node, generation);
+        var handle = new Handle(path, node, generation);
+        handles.add(handle);
+        return handle;
     }
 
     @Override
@@ -567,6 +579,7 @@ public final class SimulatedDisk implements Disk {
         public void close() {
             synchronized (SimulatedDisk.this) {
                 closed = true;
+                handles.remove(this);
             }
         }
     }

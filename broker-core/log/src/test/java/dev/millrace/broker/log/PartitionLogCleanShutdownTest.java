@@ -64,6 +64,14 @@ class PartitionLogCleanShutdownTest {
     }
 
     @Test
+    void keeps_no_small_index_open() throws IOException {
+        log = open();
+
+        assertThat(LogContents.records(log, 1)).hasSize(20);
+        assertThat(disk.openFiles()).isNotEmpty().allMatch(path -> path.endsWith(".log"));
+    }
+
+    @Test
     void changes_no_file_when_opened_and_closed_again() throws IOException {
         long operations = disk.operations();
         log = open();

@@ -17,11 +17,16 @@ import org.jspecify.annotations.Nullable;
  * no system call and an idle log only a few hundred bytes. They are written to the file when there are many, or when
  * the segment is sealed. A crash before that costs a scan of the end of the segment.
  *
+ * <p>A small index from an earlier run is read whole and closed. Like a new one, it then takes no file descriptor.
+ *
  * <p>One thread writes; any thread reads.
  */
 public final class IndexFile {
     private static final int TAIL_ENTRIES_FIRST = 16;
     private static final int TAIL_ENTRIES_MAX = 512;
+
+    /** One page: its entries fit the tail, and it needs no force, since damage shows when it is opened. */
+    private static final int RESIDENT_BYTES_MAX = 4096;
 
     /** Below this number, a search reads all remaining entries at once, which costs no more than reading one. */
     private static final int BLOCK_ENTRIES = 64;
@@ -94,6 +99,9 @@ public final class IndexFile {
     private volatile View view;
     private volatile int count;
 
+    /** The entries in the file while it is not open. Writer only. */
+    private int entriesInClosedFile;
+
     private IndexFile(Kind kind, Disk disk, String path, @Nullable DiskFile file, int stored) {
         this.kind = kind;
         this.disk = disk;
@@ -126,7 +134,26 @@ public final class IndexFile {
             file.close();
             return null;
         }
-        return new IndexFile(kind, location.disk(), path, file, (int) (size / kind.entryBytes));
+        var index = new IndexFile(kind, location.disk(), path, file, (int) (size / kind.entryBytes));
+        if (size > RESIDENT_BYTES_MAX) {
+            return index;
+        }
+        try (file) {
+            return index.inMemory();
+        }
+    }
+
+    private IndexFile inMemory() throws IOException {
+        Cursor stored = cursor();
+        if (count > 0) {
+            stored.loadBlock(0, count - 1);
+        }
+        IndexFile copy = empty(kind, disk, path);
+        for (int i = 0; i < count; i++) {
+            copy.add(stored.key(i), stored.value(i));
+        }
+        copy.entriesInClosedFile = count;
+        return copy;
     }
 
     int count() {
@@ -163,7 +190,7 @@ public final class IndexFile {
         DiskFile open = file;
         if (open == null) {
             open = disk.open(path, true);
-            open.truncate(0);
+            open.truncate((long) entriesInClosedFile * kind.entryBytes);
             file = open;
         }
         if (inTail == 0) {
@@ -177,8 +204,16 @@ public final class IndexFile {
         view = new View(current.stored + inTail, new long[0], new int[0]);
     }
 
-    /** Removes the entries from {@code keep} on. */
+    /** Removes the entries from {@code keep} on. Only before the index has readers. */
     public void truncate(int keep) throws IOException {
+        if (file == null && keep <= entriesInClosedFile) {
+            try (DiskFile closed = disk.open(path, true)) {
+                closed.truncate((long) keep * kind.entryBytes);
+            }
+            entriesInClosedFile = keep;
+            count = keep;
+            return;
+        }
         store();
         DiskFile open = Objects.requireNonNull(file);
         open.truncate((long) keep * kind.entryBytes);
