@@ -31,9 +31,10 @@ public record TopicSummary(
             .with("size", TopicSummary::sizeBytes)
             .with("rate", TopicSummary::recordsPerSecond);
 
-    /** Topics of brokers and registries, of Connect workers under their usual names, and of streams applications. */
+    /** Topics of brokers and registries, of workers under their usual names, of runs, and of streams applications. */
     private static final Pattern INTERNAL = Pattern.compile(
-            "_.*|connect-(configs|offsets|status)(-activity|-code|-history)?|.+-(changelog|repartition)");
+            "_.*|(connect|millrace-.+)-(configs|offsets|status)(-activity|-code|-history)?|millrace-.+-configs-.+"
+                    + "|.+-(changelog|repartition)");
 
     /** Returns a topic without figures. */
     public static TopicSummary named(String name) {
