@@ -10,10 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -63,9 +62,10 @@ public final class Catalog<T> {
     private final Map<String, Measured<T>> measured = new ConcurrentHashMap<>();
 
     /** The requests' measurements that are under way. A name has at most one, which bounds the executor's queue. */
-    private final Map<String, CompletableFuture<Boolean>> measuring = new ConcurrentHashMap<>();
+    private final Map<String, Load> measuring = new ConcurrentHashMap<>();
 
-    private final AtomicLong sweepDueMs = new AtomicLong(Long.MIN_VALUE);
+    private final AtomicBoolean sweeping = new AtomicBoolean();
+    private volatile long sweepDueMs = Long.MIN_VALUE;
     private volatile @Nullable RuntimeException failure;
 
     public Catalog(Source<T> source, Function<T, String> nameOf, Executor background, LongSupplier clockMs) {
@@ -150,17 +150,21 @@ public final class Catalog<T> {
     }
 
     private boolean isStale(T listed) {
+        return ageMs(listed) >= AGE_MAX.toMillis();
+    }
+
+    private long ageMs(T listed) {
         Measured<T> known = measured.get(nameOf.apply(listed));
-        return known == null || clockMs.getAsLong() - known.atMs() >= AGE_MAX.toMillis();
+        return known == null ? Long.MAX_VALUE : clockMs.getAsLong() - known.atMs();
     }
 
     private void measureStale(List<T> rows, Deadline deadline) {
-        var done = new CompletableFuture<Boolean>();
-        Set<CompletableFuture<Boolean>> awaited = new HashSet<>();
+        var done = new Load();
+        Set<Load> awaited = new HashSet<>();
         List<T> claimed = new ArrayList<>();
         for (T row : rows) {
             if (isStale(row)) {
-                CompletableFuture<Boolean> other = measuring.putIfAbsent(nameOf.apply(row), done);
+                Load other = measuring.putIfAbsent(nameOf.apply(row), done);
                 awaited.add(other == null ? done : other);
                 if (other == null) {
                     claimed.add(row);
@@ -173,34 +177,51 @@ public final class Catalog<T> {
                     measure(claimed);
                 } finally {
                     claimed.forEach(row -> measuring.remove(nameOf.apply(row)));
-                    done.complete(true);
+                    done.finish();
                 }
             });
         }
-        awaited.forEach(deadline::await);
+        long oldestMs = rows.stream().mapToLong(this::ageMs).max().orElse(0);
+        awaited.forEach(load -> load.await(deadline, oldestMs));
     }
 
+    /** Sweeps all rows when that is due. New rows don't wait for that. */
     private void maybeSweep(Collection<T> listed) {
-        long dueMs = sweepDueMs.get();
-        if (clockMs.getAsLong() >= dueMs && sweepDueMs.compareAndSet(dueMs, Long.MAX_VALUE)) {
-            background.execute(() -> sweep(listed));
+        boolean due = clockMs.getAsLong() >= sweepDueMs;
+        if ((due || measured.size() < listed.size()) && sweeping.compareAndSet(false, true)) {
+            background.execute(() -> {
+                try {
+                    if (due) {
+                        sweepAll(listed);
+                    } else {
+                        sweep(listed.stream()
+                                .filter(row -> !measured.containsKey(nameOf.apply(row)))
+                                .toList());
+                    }
+                } finally {
+                    sweeping.set(false);
+                }
+            });
         }
     }
 
-    private void sweep(Collection<T> listed) {
+    private void sweepAll(Collection<T> listed) {
         long startMs = clockMs.getAsLong();
-        try {
-            for (List<T> chunk : Chunks.of(listed)) {
-                List<T> stale = chunk.stream()
-                        .filter(row -> isStale(row) && !measuring.containsKey(nameOf.apply(row)))
-                        .toList();
-                if (!stale.isEmpty() && !measure(stale)) {
-                    return;
-                }
+        sweep(listed);
+        long nowMs = clockMs.getAsLong();
+        // Rates need a second reading, so the first sweep has no long rest.
+        long restMs = sweepDueMs == Long.MIN_VALUE ? 0 : Snapshot.REST_FACTOR * (nowMs - startMs);
+        sweepDueMs = nowMs + Math.max(SWEEP_REST_MS_MIN, restMs);
+    }
+
+    private void sweep(Collection<T> rows) {
+        for (List<T> chunk : Chunks.of(rows)) {
+            List<T> stale = chunk.stream()
+                    .filter(row -> isStale(row) && !measuring.containsKey(nameOf.apply(row)))
+                    .toList();
+            if (!stale.isEmpty() && !measure(stale)) {
+                return;
             }
-        } finally {
-            long nowMs = clockMs.getAsLong();
-            sweepDueMs.set(nowMs + Math.max(SWEEP_REST_MS_MIN, Snapshot.REST_FACTOR * (nowMs - startMs)));
         }
     }
 

@@ -2,7 +2,6 @@ package dev.millrace.console.cluster;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ public final class Snapshot<T> {
 
     private @Nullable Taken<T> latest;
     private @Nullable RuntimeException failure;
-    private @Nullable CompletableFuture<Boolean> loading;
+    private @Nullable Load loading;
     private long dueMs = Long.MIN_VALUE;
 
     /** Counts the invalidations, so that an earlier load can be told from the present one. */
@@ -40,14 +39,14 @@ public final class Snapshot<T> {
     }
 
     /**
-     * Returns the newest value at the deadline; empty if the first load is still under way.
+     * Returns the newest value at the deadline, or a recent one soon if the load is slow; empty if the first load is still under way.
      *
      * @throws RuntimeException the failure of the latest load, until a load succeeds
      */
     public Optional<Taken<T>> get(Deadline deadline) {
-        CompletableFuture<Boolean> awaited = loadIfDue();
+        Load awaited = loadIfDue();
         if (awaited != null) {
-            deadline.await(awaited);
+            awaited.await(deadline, ageMs());
         }
         return current();
     }
@@ -66,6 +65,10 @@ public final class Snapshot<T> {
         dueMs = Long.MIN_VALUE;
     }
 
+    private synchronized long ageMs() {
+        return latest == null ? Long.MAX_VALUE : clockMs.getAsLong() - latest.atMs();
+    }
+
     private synchronized Optional<Taken<T>> current() {
         if (failure != null) {
             throw failure;
@@ -73,9 +76,9 @@ public final class Snapshot<T> {
         return Optional.ofNullable(latest);
     }
 
-    private synchronized @Nullable CompletableFuture<Boolean> loadIfDue() {
+    private synchronized @Nullable Load loadIfDue() {
         if (loading == null && clockMs.getAsLong() >= dueMs) {
-            var started = new CompletableFuture<Boolean>();
+            var started = new Load();
             loading = started;
             long current = generation;
             background.execute(() -> load(current, started));
@@ -83,7 +86,7 @@ public final class Snapshot<T> {
         return loading;
     }
 
-    private void load(long ofGeneration, CompletableFuture<Boolean> started) {
+    private void load(long ofGeneration, Load started) {
         long startMs = clockMs.getAsLong();
         Taken<T> taken = null;
         RuntimeException error = null;
@@ -93,7 +96,7 @@ public final class Snapshot<T> {
             error = e;
         } finally {
             finish(ofGeneration, taken, error, startMs);
-            started.complete(true);
+            started.finish();
         }
     }
 

@@ -76,6 +76,16 @@ class CatalogTest {
     }
 
     @Test
+    void measures_a_new_row_before_the_next_sweep_is_due() {
+        settle();
+        cluster.put("0", 9);
+        catalog.invalidate("0");
+        settle();
+        assertThat(measurements).last().isEqualTo(List.of("0"));
+        assertThat(page("figure").orElseThrow().items()).startsWith(new Row("0", 9));
+    }
+
+    @Test
     void does_nothing_while_no_request_arrives() {
         settle();
         nowMs += 60_000;
