@@ -39,7 +39,7 @@ public final class TextTable {
             for (int r = 0; r < rows.size(); r++) {
                 String cell = rows.get(r).get(c);
                 widths[c] = Math.max(widths[c], TerminalText.columns(cell));
-                numeric[c] &= r == 0 || c >= firstFigure || cell.matches("-?[0-9.,]+");
+                numeric[c] = numeric[c] && (r == 0 || c >= firstFigure || cell.matches("-?[0-9.,]+"));
             }
         }
         var text = new StringBuilder();

@@ -4,9 +4,9 @@ import dev.millrace.console.cluster.Catalog;
 import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.cluster.topics.TopicSummary;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -14,10 +14,13 @@ import java.util.function.Predicate;
  * fills while the sweeps go on. One thread.
  */
 public final class LiveFrames implements AutoCloseable {
+    private static final long OLD_MS = 10_000;
+
     private final SharedCluster cluster;
     private final WorkerWatch worker;
     private final Predicate<TopicSummary> filter;
-    private boolean complete;
+    private final List<String> measuring = new ArrayList<>();
+    private long ageMs;
 
     LiveFrames(SharedCluster cluster, WorkerWatch worker, Predicate<TopicSummary> filter) {
         this.cluster = cluster;
@@ -26,21 +29,44 @@ public final class LiveFrames implements AutoCloseable {
     }
 
     TopFrame next() {
-        complete = true;
-        return worker.frame(
-                () -> rows(cluster.topics(), filter, TopicSummary.ORDERS.by("rate", true)),
-                () -> rows(cluster.groups(), group -> true, GroupSummary.ORDERS.by("lag", true)));
+        measuring.clear();
+        ageMs = 0;
+        var parts = worker.start();
+        return new TopFrame(
+                rows("topics", cluster.topics(), filter, TopicSummary.ORDERS.by("rate", true)),
+                rows("groups", cluster.groups(), group -> true, GroupSummary.ORDERS.by("lag", true)),
+                parts.get().orElse(null));
     }
 
     /** Returns whether all topics and groups of the last frame were measured. */
     boolean isComplete() {
-        return complete;
+        return measuring.isEmpty();
     }
 
-    private <T> List<T> rows(Catalog<T> catalog, Predicate<T> chosen, Comparator<T> order) {
-        Optional<Catalog.Page<T>> page = catalog.page(chosen, order, 0, Integer.MAX_VALUE, SharedCluster.deadline());
-        complete &= page.isPresent() && page.get().measured() == page.get().listed();
-        return page.map(Catalog.Page::items).orElse(List.of());
+    /** Returns a line for each way in which the last frame is incomplete. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!isComplete()) {
+            notes.add("measuring: " + String.join(", ", measuring));
+        } else if (ageMs >= OLD_MS) {
+            notes.add("some figures are up to " + ageMs / 1_000 + " s old");
+        }
+        cluster.groupSource().gap().ifPresent(gap -> notes.add("warning: " + gap));
+        return notes;
+    }
+
+    private <T> List<T> rows(String noun, Catalog<T> catalog, Predicate<T> chosen, Comparator<T> order) {
+        Catalog.Page<T> page = catalog.page(chosen, order, 0, Integer.MAX_VALUE, SharedCluster.deadline())
+                .orElse(null);
+        if (page == null) {
+            measuring.add(noun);
+            return List.of();
+        }
+        if (page.measured() < page.listed()) {
+            measuring.add(page.measured() + " of " + page.listed() + " " + noun);
+        }
+        ageMs = Math.max(ageMs, page.ageMs());
+        return page.items();
     }
 
     @Override

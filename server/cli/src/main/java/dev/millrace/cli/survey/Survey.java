@@ -1,8 +1,9 @@
 package dev.millrace.cli.survey;
 
 import dev.millrace.cli.access.BrokerAccess;
-import dev.millrace.console.cluster.Catalog;
+import dev.millrace.console.cluster.Chunks;
 import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.LogSizes;
 import dev.millrace.console.cluster.groups.GroupChanges;
 import dev.millrace.console.cluster.groups.GroupDetails;
@@ -14,11 +15,12 @@ import dev.millrace.console.cluster.topics.TopicDetails;
 import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.console.cluster.topics.Topics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +32,7 @@ public final class Survey implements AutoCloseable {
     /** The time between the two readings of a rate. */
     private static final Duration RATE_SPAN = Duration.ofSeconds(1);
 
-    /** More topics or groups take seconds. */
-    private static final int QUIET_MAX = 2_000;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
 
     private final ClusterClient client;
     private final Topics topics;
@@ -39,6 +40,7 @@ public final class Survey implements AutoCloseable {
     private final Groups groups;
     private final Consumer<String> progress;
     private LogSizes sizes = LogSizes.UNKNOWN;
+    private Deadline nextProgress = Deadline.after(PROGRESS_INTERVAL);
     private @Nullable String clusterId;
 
     public Survey(BrokerAccess brokers, Consumer<String> progress) {
@@ -58,42 +60,36 @@ public final class Survey implements AutoCloseable {
         return clusterId;
     }
 
-    /** Returns the chosen topics. The first reading has no rates. */
-    public List<TopicSummary> topics(Predicate<TopicSummary> filter) {
+    /** Returns the chosen topics, which it reads twice for their rates. */
+    public List<TopicSummary> topics(Predicate<TopicSummary> filter) throws InterruptedException {
         clusterId();
         sizes = LogSizes.read(client);
-        return measure("topics", topics, filter);
-    }
-
-    public TopicDetails topic(String name) {
-        clusterId();
-        sizes = LogSizes.read(client);
-        return topics.details(name);
-    }
-
-    /** Reads twice, so that topics have their rates. */
-    public static <T> T withRates(Supplier<T> reading) throws InterruptedException {
-        var unused = reading.get();
+        List<TopicSummary> chosen =
+                topics.list().values().stream().filter(filter).toList();
+        measure("reading the offsets", "topics", chosen, topics::measure);
         Thread.sleep(RATE_SPAN.toMillis());
-        return reading.get();
+        return measure("reading the rates", "topics", chosen, topics::measure);
+    }
+
+    /** Returns a topic, which it reads twice for its rate. */
+    public TopicDetails topic(String name) throws InterruptedException {
+        clusterId();
+        sizes = LogSizes.read(client);
+        topics.details(name);
+        Thread.sleep(RATE_SPAN.toMillis());
+        return topics.details(name);
     }
 
     /** Returns the groups with the chosen names. */
     public List<GroupSummary> groups(Predicate<String> names) {
-        clusterId();
-        List<GroupSummary> found = measure("groups", groups, group -> names.test(group.name()));
-        groups.gap().ifPresent(gap -> progress.accept("warning: " + gap));
-        return found;
+        return measure("reading the lag", "groups", listGroups(names), groups::measure);
     }
 
     /** Returns the chosen groups that have offsets in a topic, with their lag there. */
     public List<GroupSummary> groupsOf(String topic, Predicate<String> names) {
         clusterId();
         client.describe(topic);
-        return groups(names).stream()
-                .filter(group -> group.topics().containsKey(topic))
-                .map(group -> group.in(topic))
-                .toList();
+        return measure("reading the offsets", "groups", listGroups(names), chunk -> groups.measureIn(topic, chunk));
     }
 
     public GroupDetails group(String name) {
@@ -116,12 +112,27 @@ public final class Survey implements AutoCloseable {
         return groups.changes(dryRun);
     }
 
-    private <T> List<T> measure(String noun, Catalog.Source<T> source, Predicate<T> filter) {
-        List<T> listed = source.list().values().stream().filter(filter).toList();
-        if (listed.size() > QUIET_MAX) {
-            progress.accept("measuring " + listed.size() + " " + noun);
+    private List<GroupSummary> listGroups(Predicate<String> names) {
+        clusterId();
+        List<GroupSummary> chosen = groups.list().values().stream()
+                .filter(group -> names.test(group.name()))
+                .toList();
+        groups.gap().ifPresent(gap -> progress.accept("warning: " + gap));
+        return chosen;
+    }
+
+    private <T> List<T> measure(String step, String noun, List<T> listed, Function<List<T>, Map<String, T>> source) {
+        List<T> measured = new ArrayList<>();
+        int done = 0;
+        for (List<T> chunk : Chunks.of(listed)) {
+            if (done > 0 && nextProgress.hasPassed()) {
+                progress.accept(step + ": " + done + " of " + listed.size() + " " + noun);
+                nextProgress = Deadline.after(PROGRESS_INTERVAL);
+            }
+            measured.addAll(source.apply(chunk).values());
+            done += chunk.size();
         }
-        return List.copyOf(source.measure(listed).values());
+        return measured;
     }
 
     @Override

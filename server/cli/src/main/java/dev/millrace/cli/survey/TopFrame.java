@@ -71,10 +71,13 @@ public record TopFrame(
 
     /** Returns the frame within a size. The tables share the lines, and long names give way to the figures. */
     public List<String> lines(int columns, int height) {
-        List<Table> tables =
-                tables().stream().filter(table -> !table.rows().isEmpty()).toList();
+        List<Table> tables = tables(Math.max(0, height)).stream()
+                .filter(table -> !table.rows().isEmpty())
+                .toList();
         int[] counts = new int[tables.size()];
-        int left = height - 1 - TABLE_LINES * tables.size();
+        List<String> lines = new ArrayList<>(List.of(totals()));
+        lines.addAll(TopicText.troubles(topics));
+        int left = height - lines.size() - TABLE_LINES * tables.size();
         for (int row = 0; row < height; row++) {
             for (int i = 0; i < counts.length; i++) {
                 if (row < tables.get(i).rows().size() && (left > 0 || row == 0)) {
@@ -83,7 +86,6 @@ public record TopFrame(
                 }
             }
         }
-        List<String> lines = new ArrayList<>(List.of(totals()));
         for (int i = 0; i < counts.length; i++) {
             lines.add("");
             lines.addAll(tables.get(i).lines(counts[i], columns));
@@ -116,12 +118,13 @@ public record TopFrame(
                                         .count() + " failed");
     }
 
-    private List<Table> tables() {
+    private List<Table> tables(int rowsMax) {
         return List.of(
                 new Table(
                         List.of("topic", "per second", "records", "size"),
                         1,
                         topics.stream()
+                                .limit(rowsMax)
                                 .map(topic -> List.of(
                                         topic.name(),
                                         Cells.rate(topic.recordsPerSecond()),
@@ -132,6 +135,7 @@ public record TopFrame(
                         List.of("group", "state", "members", "lag"),
                         2,
                         groups.stream()
+                                .limit(rowsMax)
                                 .map(group -> List.of(
                                         group.name(), group.state(), Cells.of(group.members()), Cells.of(group.lag())))
                                 .toList()),

@@ -10,25 +10,27 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.utils.ThreadUtils;
+import org.apache.kafka.common.utils.KafkaThread;
 import org.jspecify.annotations.Nullable;
 
 /** Shows frames on a terminal until the user quits. Another thread reads them, so a slow cluster never holds up the keys. */
 public final class TopView {
-    private static final String MEASURING = "still measuring";
+    /** The pause after an incomplete frame. */
+    private static final Duration MEASURING_PAUSE = Duration.ofMillis(500);
+
     private static final long KEY_POLL_MS = 50;
     private static final long SIZE_POLL_MS = 1_000;
 
-    /** The last frame, the time of its reading, and the error of a later reading. */
+    /** The last frame, the time of its reading, its notes, and the error of a later reading. */
     private record Reading(
-            @Nullable TopFrame frame, String time, @Nullable String error) {}
+            @Nullable TopFrame frame,
+            String time,
+            List<String> notes,
+            @Nullable String error) {}
 
     private final LiveFrames frames;
     private final String address;
-    private volatile Reading latest = new Reading(null, MEASURING, null);
+    private volatile Reading latest = new Reading(null, "", List.of("measuring"), null);
 
     public TopView(LiveFrames frames, String address) {
         this.frames = frames;
@@ -36,9 +38,8 @@ public final class TopView {
     }
 
     public void show(PrintWriter out, Duration interval) throws InterruptedException {
-        ScheduledExecutorService reader =
-                Executors.newSingleThreadScheduledExecutor(ThreadUtils.createThreadFactory("top-reader", true));
-        reader.scheduleWithFixedDelay(this::read, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        Thread reader = KafkaThread.daemon("top-reader", () -> readRepeatedly(interval));
+        reader.start();
         try (var terminal = new Terminal(out)) {
             Reading drawn = null;
             Deadline redraw = Deadline.after(Duration.ZERO);
@@ -52,7 +53,18 @@ public final class TopView {
                 Thread.sleep(KEY_POLL_MS);
             }
         } finally {
-            reader.shutdownNow();
+            reader.interrupt();
+        }
+    }
+
+    private void readRepeatedly(Duration interval) {
+        try {
+            while (true) {
+                read();
+                Thread.sleep((frames.isComplete() ? interval : MEASURING_PAUSE).toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The view has ended.
         }
     }
 
@@ -60,11 +72,14 @@ public final class TopView {
         try {
             TopFrame frame = frames.next();
             String time = DateTimeFormatter.ofPattern("HH:mm:ss").format(LocalTime.now(ZoneId.systemDefault()));
-            latest = new Reading(frame, frames.isComplete() ? time : time + ", " + MEASURING, null);
+            latest = new Reading(frame, time, frames.notes(), null);
         } catch (RuntimeException e) {
             Reading before = latest;
             latest = new Reading(
-                    before.frame(), before.time(), KnownSecrets.OF_PROCESS.hide(String.valueOf(e.getMessage())));
+                    before.frame(),
+                    before.time(),
+                    before.notes(),
+                    KnownSecrets.OF_PROCESS.hide(String.valueOf(e.getMessage())));
         }
     }
 
@@ -72,6 +87,7 @@ public final class TopView {
         int columns = size.columns() - 1; // The last column would be erased with the rest of the screen.
         List<String> lines = new ArrayList<>();
         lines.add(address + "   " + reading.time() + "   q quits");
+        lines.addAll(reading.notes());
         if (reading.error() != null) {
             lines.add("error: " + reading.error());
         }

@@ -24,12 +24,25 @@ public final class TopicText {
                         Cells.of(topic.records()),
                         Cells.bytes(topic.sizeBytes()),
                         Cells.rate(topic.recordsPerSecond()))));
+        lines.addAll(troubles(topics));
+        return lines;
+    }
+
+    /** Returns a line for partitions that lack replicas, and one for topics whose leaders are silent. */
+    static List<String> troubles(List<TopicSummary> topics) {
+        List<String> lines = new ArrayList<>();
         long offline = topics.stream().mapToLong(TopicSummary::offline).sum();
         long underReplicated =
                 topics.stream().mapToLong(TopicSummary::underReplicated).sum();
         if (offline + underReplicated > 0) {
             lines.add("partitions without a leader: " + offline + ", under-replicated: " + underReplicated
                     + "; see millrace cluster status");
+        }
+        long silent = topics.stream()
+                .filter(topic -> topic.partitions() != null && topic.offline() == 0 && topic.records() == null)
+                .count();
+        if (silent > 0) {
+            lines.add("topics whose leaders do not answer: " + silent + "; see millrace cluster status");
         }
         return lines;
     }

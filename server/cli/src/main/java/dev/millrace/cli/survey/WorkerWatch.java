@@ -3,11 +3,10 @@ package dev.millrace.cli.survey;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.console.cluster.Deadline;
-import dev.millrace.console.cluster.groups.GroupSummary;
-import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -32,8 +31,8 @@ public final class WorkerWatch {
         this.clusterId = clusterId;
     }
 
-    /** Reads a frame. Its parts are null if the worker gives none in time. */
-    public TopFrame frame(Supplier<List<TopicSummary>> topics, Supplier<List<GroupSummary>> groups) {
+    /** Starts a reading. The supplier waits for its parts, and is empty if the worker gives none in time. */
+    public Supplier<Optional<List<DeploymentDescription.Part>>> start() {
         // A reading that has missed one frame is not awaited again.
         Deadline deadline = Deadline.after(reading == null || reading.isDone() ? PATIENCE : Duration.ZERO);
         if (reading == null || reading.isDone()) {
@@ -41,7 +40,8 @@ public final class WorkerWatch {
             KafkaThread.daemon("top-worker", task).start();
             reading = task;
         }
-        return new TopFrame(topics.get(), groups.get(), deadline.await(reading).orElse(null));
+        var started = reading;
+        return () -> deadline.await(started);
     }
 
     private List<DeploymentDescription.Part> read() {

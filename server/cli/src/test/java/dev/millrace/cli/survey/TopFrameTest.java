@@ -38,6 +38,22 @@ class TopFrameTest {
                 .noneMatch(line -> line.startsWith("new"));
     }
 
+    @Test
+    void says_why_figures_are_missing() {
+        var troubled = new TopFrame(
+                List.of(
+                        new TopicSummary("offline", false, 3, 1, 1, 1, null, null, null),
+                        new TopicSummary("silent", false, 1, 3, 0, 0, null, null, null),
+                        TopicSummary.named("unmeasured")),
+                List.of(),
+                null);
+
+        assertThat(troubled.lines(80, 24))
+                .contains(
+                        "partitions without a leader: 1, under-replicated: 1; see millrace cluster status",
+                        "topics whose leaders do not answer: 1; see millrace cluster status");
+    }
+
     private static GroupSummary group(String name, @Nullable Long lag) {
         return new GroupSummary(name, "classic", "consumer", "Stable", 1, Map.of(), lag);
     }

@@ -79,8 +79,11 @@ public final class TopCommand implements Command {
                 }
                 return 0;
             }
-            TopFrame frame = Survey.withRates(
-                    () -> watch.frame(() -> cluster.topics(shown), () -> cluster.groups(name -> true)));
+            var parts = watch.start();
+            var frame = new TopFrame(
+                    cluster.topics(shown),
+                    cluster.groups(name -> true),
+                    parts.get().orElse(null));
             List<String> lines = json
                     ? List.of(new ObjectMapper().writeValueAsString(frame))
                     : frame.lines(Integer.MAX_VALUE, PRINTED_LINES);

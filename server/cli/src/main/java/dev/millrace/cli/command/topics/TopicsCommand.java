@@ -42,11 +42,10 @@ public final class TopicsCommand extends BrokerCommand {
         Predicate<String> search = ListOptions.search(invocation);
         Comparator<TopicSummary> order = ListOptions.order(invocation, TopicSummary.ORDERS);
         boolean internal = invocation.has("internal");
-        List<TopicSummary> topics = Survey.withRates(
-                        () -> cluster.topics(topic -> (internal || !topic.internal()) && search.test(topic.name())))
-                .stream()
-                .sorted(order)
-                .toList();
+        List<TopicSummary> topics =
+                cluster.topics(topic -> (internal || !topic.internal()) && search.test(topic.name())).stream()
+                        .sorted(order)
+                        .toList();
         return new Result(topics, topics.isEmpty() ? List.of("no topics") : TopicText.list(topics));
     }
 }

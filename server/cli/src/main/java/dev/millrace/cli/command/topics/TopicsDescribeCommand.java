@@ -42,7 +42,7 @@ public final class TopicsDescribeCommand extends BrokerCommand {
     @Override
     protected Result run(Invocation invocation, Survey cluster) throws UsageException, InterruptedException {
         String name = invocation.requiredArgument("NAME");
-        TopicDetails details = Survey.withRates(() -> cluster.topic(name));
+        TopicDetails details = cluster.topic(name);
         List<Setting> settings = cluster.topicChanges(true).settings(name).stream()
                 .filter(setting -> setting.changed() || invocation.has("all"))
                 .toList();

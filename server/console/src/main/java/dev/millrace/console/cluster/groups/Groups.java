@@ -1,7 +1,6 @@
 package dev.millrace.console.cluster.groups;
 
 import dev.millrace.console.cluster.Catalog;
-import dev.millrace.console.cluster.Chunks;
 import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.ClusterException;
 import dev.millrace.console.cluster.Deadline;
@@ -16,10 +15,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListGroupsResult;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads groups with their members and lag. Any thread. */
@@ -34,11 +32,8 @@ public final class Groups implements Catalog.Source<GroupSummary> {
      * @param consumerSettings the address and security settings for a consumer of the same cluster
      */
     public Groups(ClusterClient client, Map<String, Object> consumerSettings) {
-        Map<String, Object> settings = new HashMap<>(consumerSettings);
-        settings.putAll(MarkerProbe.SETTINGS);
         this.client = client;
-        this.probe = new MarkerProbe(
-                () -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        this.probe = new MarkerProbe(consumerSettings);
     }
 
     /** Returns the groups of the brokers that answer. */
@@ -68,20 +63,43 @@ public final class Groups implements Catalog.Source<GroupSummary> {
 
     @Override
     public Map<String, GroupSummary> measure(List<GroupSummary> listed) {
+        Deadline deadline = client.deadline();
+        var memberships = memberships(listed);
+        var commits = deadline.awaitEach(commits(listed));
+        return combine(listed, deadline.awaitEach(memberships), commits);
+    }
+
+    /** Measures those of the groups that have offsets in a topic, with their lag in that topic alone. */
+    public Map<String, GroupSummary> measureIn(String topic, List<GroupSummary> listed) {
+        var commits = client.deadline().awaitEach(commits(listed));
+        commits.values().forEach(group -> group.keySet()
+                .removeIf(partition -> !partition.topic().equals(topic)));
+        commits.values().removeIf(Map::isEmpty);
+        List<GroupSummary> readers = listed.stream()
+                .filter(group -> commits.containsKey(group.name()))
+                .toList();
+        return combine(readers, client.deadline().awaitEach(memberships(readers)), commits);
+    }
+
+    private Map<String, GroupSummary> combine(
+            List<GroupSummary> listed,
+            Map<String, Membership> memberships,
+            Map<String, Map<TopicPartition, Commit>> commits) {
+        var lags = new Lags(client, probe, commits.values(), Set.of());
         Map<String, GroupSummary> groups = new TreeMap<>();
-        for (List<GroupSummary> chunk : Chunks.of(listed)) {
-            Deadline deadline = client.deadline();
-            var membershipsAsked = byType(chunk, (type, names) -> Membership.request(client.admin(), type, names));
-            var commitsAsked = byType(chunk, (type, names) -> Commit.request(client.admin(), type, names));
-            Map<String, Membership> memberships = deadline.awaitEach(membershipsAsked);
-            Map<String, Map<TopicPartition, Commit>> commits = deadline.awaitEach(commitsAsked);
-            var lags = new Lags(client, probe, commits.values(), Set.of());
-            for (GroupSummary group : chunk) {
-                List<GroupPartition> partitions = lags.of(commits.getOrDefault(group.name(), Map.of()), Map.of());
-                groups.put(group.name(), group.with(memberships.get(group.name()), partitions));
-            }
+        for (GroupSummary group : listed) {
+            List<GroupPartition> partitions = lags.of(commits.getOrDefault(group.name(), Map.of()), Map.of());
+            groups.put(group.name(), group.with(memberships.get(group.name()), partitions));
         }
         return groups;
+    }
+
+    private Map<String, KafkaFuture<Membership>> memberships(List<GroupSummary> groups) {
+        return byType(groups, (type, names) -> Membership.request(client.admin(), type, names));
+    }
+
+    private Map<String, KafkaFuture<Map<TopicPartition, Commit>>> commits(List<GroupSummary> groups) {
+        return byType(groups, (type, names) -> Commit.request(client.admin(), type, names));
     }
 
     /** Returns a group without its figures, and refuses the name of none. */

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +47,13 @@ final class Lags {
                 .flatMap(group -> group.entrySet().stream())
                 .flatMap(commit -> unread(commit.getKey(), commit.getValue()).stream())
                 .toList();
-        withoutRecords = probe.withoutRecords(unread, client.deadline());
+        Set<Node> answering = topics.stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition ->
+                                ranges.of(new TopicPartition(topic.name(), partition.partition())) != null))
+                .map(TopicPartitionInfo::leader)
+                .collect(Collectors.toSet());
+        withoutRecords = probe.withoutRecords(unread, answering, client.deadline());
     }
 
     /** Returns the partitions of one of the groups, without those of deleted topics. */

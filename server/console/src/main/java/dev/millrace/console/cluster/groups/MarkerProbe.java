@@ -3,12 +3,12 @@ package dev.millrace.console.cluster.groups;
 import dev.millrace.console.cluster.Deadline;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -16,9 +16,13 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +37,15 @@ final class MarkerProbe {
     /** A longer lag counts as real without a fetch. */
     private static final long LAG_MAX = 10_000;
 
+    /** The last offsets of a partition, which usually hold a record: the last one may be a marker. */
+    private static final long TAIL = 2;
+
     private static final int PARTITIONS_KEPT_MAX = 50_000;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration CLOSE = Duration.ofMillis(100);
 
     /** The settings of a consumer that fetches little, and never waits for new records. */
-    static final Map<String, Object> SETTINGS = Map.of(
+    private static final Map<String, Object> SETTINGS = Map.of(
             ConsumerConfig.ISOLATION_LEVEL_CONFIG,
             "read_committed",
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
@@ -51,33 +58,52 @@ final class MarkerProbe {
             4 << 20,
             ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
             64 << 10,
+            // Each poll visits all partitions, so it should take all that a fetch has brought.
             ConsumerConfig.MAX_POLL_RECORDS_CONFIG,
-            1);
+            10_000,
+            // JMX would register the metrics of each partition.
+            ConsumerConfig.METRIC_REPORTER_CLASSES_CONFIG,
+            "");
 
     /** The known contents of a partition: its last record that was seen, and a range without records. */
     private record Contents(Uuid topicId, long recordAt, long emptyFrom, long emptyEnd) {}
 
-    private final Supplier<Consumer<byte[], byte[]>> consumers;
+    private final Map<String, Object> settings;
     private final Map<TopicPartition, Contents> known = new ConcurrentHashMap<>();
 
-    MarkerProbe(Supplier<Consumer<byte[], byte[]>> consumers) {
-        this.consumers = consumers;
+    MarkerProbe(Map<String, Object> consumerSettings) {
+        settings = new HashMap<>(consumerSettings);
+        settings.putAll(SETTINGS);
     }
 
-    /** Returns the ranges that are found to hold no committed record by the deadline. */
-    Set<Unread> withoutRecords(Collection<Unread> ranges, Deadline deadline) {
+    /**
+     * Returns the ranges that are found to hold no committed record by the deadline.
+     *
+     * @param brokers that have just answered. One of the user's addresses may be silent, and would use up the time.
+     */
+    Set<Unread> withoutRecords(Collection<Unread> ranges, Set<Node> brokers, Deadline deadline) {
         if (known.size() > PARTITIONS_KEPT_MAX) {
             known.clear();
         }
-        Set<Unread> open = ranges.stream().filter(this::needsFetch).collect(Collectors.toCollection(HashSet::new));
+        // The tail is fetched first: it costs one batch, and a record there decides for the whole range.
+        Set<Unread> open = ranges.stream()
+                .filter(this::needsFetch)
+                .flatMap(range -> Stream.of(range, range.last(TAIL)))
+                .collect(Collectors.toCollection(HashSet::new));
         if (!open.isEmpty()) {
-            fetchAll(open, deadline);
+            fetchAll(open, brokers, deadline);
         }
         return ranges.stream().filter(this::isEmpty).collect(Collectors.toSet());
     }
 
-    private void fetchAll(Set<Unread> open, Deadline deadline) {
-        Consumer<byte[], byte[]> consumer = consumers.get();
+    private void fetchAll(Set<Unread> open, Set<Node> brokers, Deadline deadline) {
+        Map<String, Object> config = new HashMap<>(settings);
+        config.put(
+                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                brokers.stream()
+                        .map(broker -> Utils.formatAddress(broker.host(), broker.port()))
+                        .toList());
+        var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         try {
             while (!open.isEmpty() && !deadline.hasPassed()) {
                 // A record after the furthest group's position decides for all groups of the partition.
@@ -100,14 +126,18 @@ final class MarkerProbe {
         consumer.assign(List.copyOf(open.keySet()));
         consumer.resume(open.keySet());
         open.forEach((partition, range) -> consumer.seek(partition, range.from()));
+        Map<TopicPartition, Long> stableEnds = consumer.endOffsets(open.keySet(), deadline.left());
         while (!open.isEmpty() && !deadline.hasPassed()) {
             ConsumerRecords<byte[], byte[]> fetched = consumer.poll(POLL);
-            // After a poll without progress, each partition may stand before an open transaction.
-            for (TopicPartition partition : fetched.nextOffsets().isEmpty() && fetched.isEmpty()
-                    ? Set.copyOf(open.keySet())
-                    : union(fetched.partitions(), fetched.nextOffsets().keySet())) {
-                Unread range = open.get(partition);
-                if (range != null && isDecided(consumer, range, fetched.records(partition))) {
+            for (Unread range : List.copyOf(open.values())) {
+                TopicPartition partition = range.partition();
+                List<ConsumerRecord<byte[], byte[]>> records = fetched.records(partition);
+                long reached = records.isEmpty()
+                        ? consumer.position(partition, deadline.left())
+                        : records.get(0).offset();
+                // An open transaction follows the stable end. It may yet commit, so it counts as lag.
+                if (!records.isEmpty() || reached >= Math.min(range.end(), stableEnds.getOrDefault(partition, 0L))) {
+                    remember(range, reached, !records.isEmpty());
                     consumer.pause(Set.of(partition));
                     open.remove(partition);
                 }
@@ -115,26 +145,15 @@ final class MarkerProbe {
         }
     }
 
-    private boolean isDecided(
-            Consumer<byte[], byte[]> consumer, Unread range, List<ConsumerRecord<byte[], byte[]>> records) {
+    /** Notes that a range has no record before an offset. */
+    private void remember(Unread range, long reached, boolean isRecord) {
         Contents before = contents(range);
-        long reached = records.isEmpty()
-                ? consumer.position(range.partition())
-                : records.get(0).offset();
-        long recordAt = records.isEmpty() ? before.recordAt() : Math.max(before.recordAt(), reached);
+        long recordAt = isRecord ? Math.max(before.recordAt(), reached) : before.recordAt();
         known.put(
                 range.partition(),
                 reached >= range.end()
                         ? new Contents(range.topicId(), recordAt, range.from(), reached)
                         : new Contents(range.topicId(), recordAt, before.emptyFrom(), before.emptyEnd()));
-        // Without lag to the last stable offset, the rest is an open transaction. It may yet commit, so it counts.
-        return !records.isEmpty()
-                || reached >= range.end()
-                || consumer.currentLag(range.partition()).orElse(1) <= 0;
-    }
-
-    private static Set<TopicPartition> union(Set<TopicPartition> some, Set<TopicPartition> others) {
-        return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
     }
 
     private boolean needsFetch(Unread range) {

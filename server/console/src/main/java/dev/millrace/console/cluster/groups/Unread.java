@@ -8,4 +8,9 @@ record Unread(Uuid topicId, TopicPartition partition, long from, long end) {
     long size() {
         return Math.max(0, end - from);
     }
+
+    /** Returns at most so many of the last offsets. */
+    Unread last(long count) {
+        return new Unread(topicId, partition, Math.max(from, end - count), end);
+    }
 }

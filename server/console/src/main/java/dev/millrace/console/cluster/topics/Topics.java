@@ -1,7 +1,6 @@
 package dev.millrace.console.cluster.topics;
 
 import dev.millrace.console.cluster.Catalog;
-import dev.millrace.console.cluster.Chunks;
 import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.LogSizes;
 import dev.millrace.console.cluster.Ranges;
@@ -42,12 +41,8 @@ public final class Topics implements Catalog.Source<TopicSummary> {
     @Override
     public Map<String, TopicSummary> measure(List<TopicSummary> listed) {
         Map<String, TopicSummary> topics = new TreeMap<>();
-        for (List<TopicSummary> chunk : Chunks.of(listed)) {
-            for (TopicDetails details :
-                    read(client.describe(chunk.stream().map(TopicSummary::name).toList()))) {
-                topics.put(details.topic().name(), details.topic());
-            }
-        }
+        read(client.describe(listed.stream().map(TopicSummary::name).toList()))
+                .forEach(details -> topics.put(details.topic().name(), details.topic()));
         return topics;
     }
 
