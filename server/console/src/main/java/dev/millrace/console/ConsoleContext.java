@@ -3,6 +3,7 @@ package dev.millrace.console;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.connectors.Owners;
 import dev.millrace.console.schemas.Subjects;
@@ -29,8 +30,12 @@ public final class ConsoleContext implements AutoCloseable {
     /** Short, so that a page can report missing brokers while the user still looks at it. */
     private static final int ADMIN_TIMEOUT_MS = 10_000;
 
-    /** The usual names of the config topics of other Connect clusters on the same brokers. */
-    private static final Pattern CONFIG_TOPIC = Pattern.compile(".*connect.*[-_.]configs?(-history)?");
+    /** Leaves time to try another broker when one is silent. */
+    private static final int ATTEMPT_TIMEOUT_MS = 4_000;
+
+    /** The usual names of the config topics of runs and other Connect clusters on the same brokers. */
+    private static final Pattern CONFIG_TOPIC =
+            Pattern.compile(".*connect.*[-_.]configs?(-history)?|millrace-.+-configs(-.+)?");
 
     private final WorkerConfig config;
     private final @Nullable String schemaRegistryUrl;
@@ -58,7 +63,7 @@ public final class ConsoleContext implements AutoCloseable {
     /** Returns the shared client. Callers must not close it. */
     public synchronized Admin admin() {
         if (admin == null) {
-            admin = openAdmin("millrace-console", ADMIN_TIMEOUT_MS);
+            admin = openAdmin("millrace-console", ATTEMPT_TIMEOUT_MS);
         }
         return admin;
     }
@@ -69,6 +74,7 @@ public final class ConsoleContext implements AutoCloseable {
         settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId);
         settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, requestTimeoutMs);
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
+        settings.put(AdminClientConfig.METADATA_MAX_AGE_CONFIG, ClusterClient.METADATA_AGE_MS_MAX);
         Admin created = Admin.create(settings);
         closeAtStop(() -> created.close(Duration.ZERO));
         return created;

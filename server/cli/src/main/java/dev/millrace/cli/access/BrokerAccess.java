@@ -121,13 +121,17 @@ public final class BrokerAccess {
      * @throws UserError for an address or a setting that can't work
      */
     public ClusterClient client(int requestTimeoutMs) {
-        Admin admin = admin(Map.of(
-                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                requestTimeoutMs,
-                AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
-                (long) requestTimeoutMs,
-                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                ATTEMPTS * requestTimeoutMs));
+        String answering = usesTls() ? bootstrapServers : ListenerProbe.withoutSilent(bootstrapServers);
+        Admin admin = new BrokerAccess(answering, settings)
+                .admin(Map.of(
+                        AdminClientConfig.METADATA_MAX_AGE_CONFIG,
+                        ClusterClient.METADATA_AGE_MS_MAX,
+                        AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                        requestTimeoutMs,
+                        AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
+                        (long) requestTimeoutMs,
+                        AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                        ATTEMPTS * requestTimeoutMs));
         return new ClusterClient(admin, bootstrapServers, this::refusal, Duration.ofMillis(2L * requestTimeoutMs));
     }
 

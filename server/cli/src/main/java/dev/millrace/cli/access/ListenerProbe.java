@@ -1,9 +1,11 @@
 package dev.millrace.cli.access;
 
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,38 @@ final class ListenerProbe {
                 .findFirst();
     }
 
+    /**
+     * Returns the addresses without those that stay silent, unless all do. A client that picks a frozen broker for its first
+     * request waits for its timeout.
+     */
+    static String withoutSilent(String servers) {
+        List<String> all = ConnectorDefinition.list(servers);
+        if (all.size() == 1) {
+            return servers;
+        }
+        List<String> others = all.stream().filter(address -> !isSilent(address)).toList();
+        return others.isEmpty() || others.equals(all) ? servers : String.join(",", others);
+    }
+
+    private static boolean isSilent(String address) {
+        try {
+            exchange(address, ApiKeys.API_VERSIONS, QUICK_TIMEOUT_MS);
+            return false;
+        } catch (IOException | IllegalArgumentException e) {
+            return e instanceof SocketTimeoutException; // The client notices other failures at once.
+        }
+    }
+
     private static Optional<Security> ask(String address, ApiKeys api, int timeoutMs) {
+        try {
+            return exchange(address, api, timeoutMs);
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("No answer to the probe: address={} error={}", address, e.toString());
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Security> exchange(String address, ApiKeys api, int timeoutMs) throws IOException {
         try (var socket = new Socket()) {
             String host = Utils.getHost(address);
             Integer port = Utils.getPort(address);
@@ -70,9 +103,6 @@ final class ListenerProbe {
             response.skipNBytes(Integer.BYTES); // The correlation id.
             boolean sasl = response.readShort() == Errors.UNSUPPORTED_SASL_MECHANISM.code();
             return Optional.of(sasl ? Security.SASL : Security.NONE);
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.debug("No answer to the probe: address={} error={}", address, e.toString());
-            return Optional.empty();
         }
     }
 

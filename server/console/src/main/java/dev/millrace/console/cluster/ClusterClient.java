@@ -37,6 +37,9 @@ public record ClusterClient(
         Admin admin, String address, Function<Throwable, Optional<String>> refusals, Duration patience)
         implements AutoCloseable {
 
+    /** For the Admin client, which keeps sending requests to a frozen broker until its metadata shows it fenced. */
+    public static final long METADATA_AGE_MS_MAX = 2_000;
+
     /** Starts the wait for a set of optional answers. */
     public Deadline deadline() {
         return Deadline.after(patience);

@@ -15,11 +15,10 @@ public record LogSizes(Map<Integer, Map<String, LogDirDescription>> dirsByBroker
     public static final LogSizes UNKNOWN = new LogSizes(Map.of());
 
     public static LogSizes read(ClusterClient client) {
-        List<Integer> brokers = client
-                .get("list the brokers", client.admin().describeCluster().nodes())
-                .stream()
-                .map(Node::id)
-                .toList();
+        List<Integer> brokers =
+                client.deadline().await(client.admin().describeCluster().nodes()).orElse(List.of()).stream()
+                        .map(Node::id)
+                        .toList();
         var options =
                 new DescribeLogDirsOptions().timeoutMs((int) client.patience().toMillis());
         return new LogSizes(client.deadline()
