@@ -49,5 +49,5 @@ export default function Overview() {
       <${PageHeader} title="Pipelines" />
       <${LocalTable} label="Pipelines" columns=${COLUMNS} rows=${all} rowKey=${(/** @type {Summary} */ row) => pipelineLink(row.name)} details=${troubles} />`;
   }
-  return html`<${Current} poll=${useApi('pipelines')}>${draw}<//>`;
+  return html`<${Current} poll=${useApi('pipelines', {}, { awaitsContent: true })}>${draw}<//>`;
 }

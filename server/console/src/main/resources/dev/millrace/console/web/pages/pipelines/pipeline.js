@@ -77,7 +77,8 @@ function Live({ pipeline, search }) {
  */
 export default function PipelinePage({ name = null, alone }) {
   const { q = '', page } = useQuery();
-  const poll = useApi('pipelines/graph', { name, q, page: Math.max(0, (Number.parseInt(page ?? '', 10) || 1) - 1) }, { intervalMs: 1000, keep: true });
+  const poll = useApi('pipelines/graph', { name, q, page: Math.max(0, (Number.parseInt(page ?? '', 10) || 1) - 1) },
+    { intervalMs: 1000, keep: true, awaitsContent: true });
   const crumbs = alone ? [] : [{ label: 'Pipelines', href: href([]) }];
   /** @param {Pipeline} pipeline */
   function draw(pipeline) {
