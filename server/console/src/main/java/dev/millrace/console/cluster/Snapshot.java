@@ -107,7 +107,8 @@ public final class Snapshot<T> {
             loading = null;
             latest = taken;
             failure = error;
-            dueMs = nowMs + Math.max(ageMsMax, REST_FACTOR * Math.min(ageMsMax, nowMs - startMs));
+            long restMs = error == null ? REST_FACTOR * Math.min(ageMsMax, nowMs - startMs) : 0;
+            dueMs = nowMs + Math.max(ageMsMax, restMs);
         }
     }
 }
