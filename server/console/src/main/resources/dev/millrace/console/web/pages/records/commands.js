@@ -1,4 +1,4 @@
-import { about, command } from '../../ui/index.js';
+import { command, otherRegistry } from '../../lib/command.js';
 
 /**
  * Returns a command that may need the node's schema registry.
@@ -9,8 +9,7 @@ import { about, command } from '../../ui/index.js';
  * @param {string} [input] for standard input
  */
 export function withRegistry(name, args, options, via, input) {
-  const isDefault = /^http:\/\/(127\.0\.0\.1|localhost):8083$/.test(about.registryUrl);
-  return command(name, args, { ...options, 'schema-registry-url': isDefault ? null : about.registryUrl || null }, { via, input });
+  return command(name, args, { ...options, 'schema-registry-url': otherRegistry() }, { via, input });
 }
 
 /**
