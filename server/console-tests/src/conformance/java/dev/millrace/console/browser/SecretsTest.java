@@ -141,7 +141,7 @@ class SecretsTest extends BrowserCase {
             String route = "/console/api/records/search?topic=" + topic;
             int status =
                     send("POST", route, Map.of("lines", true, "limit", 10_000)).statusCode();
-            assertThat(status).as(topic).isEqualTo(topic.startsWith("connect-configs") ? 403 : 200);
+            assertThat(status).as(topic).isEqualTo(topic.matches("connect-configs(-history)?") ? 403 : 200);
         }
         assertThat(send("POST", "/console/api/records/search?topic=__cluster_metadata", Map.of())
                         .statusCode())
