@@ -1,6 +1,6 @@
 import {
   ActionButton, api, Button, Checkbox, Code, Command, command, Dialog, Empty, format, href, html, JsonView, Loaded, LocalTable, Notice,
-  path, Properties, Section, setQuery, Status, Tile, Tiles, useApi, useQuery,
+  path, Properties, setQuery, Status, Tile, Tiles, useApi, useQuery,
 } from '../../ui/index.js';
 
 /** @typedef {{id: string, state: string, timestamp: number, origin: string | null, stage: string | null, error: string | null}} Letter */
@@ -27,7 +27,7 @@ const COLUMNS = [
   { key: 'timestamp', label: 'Time', class: 'nowrap', secondary: true, render: letter => format.time(letter.timestamp) },
   { key: 'origin', label: 'Origin', secondary: true },
   { key: 'stage', label: 'Stage', secondary: true },
-  { key: 'error', label: 'Cause', render: ({ error }) => error && html`<span class="connector-error">${error}</span>` },
+  { key: 'error', label: 'Cause', render: ({ error }) => error && html`<span class="clamp">${error}</span>` },
 ];
 
 /** @param {Replay} replay */
@@ -62,7 +62,7 @@ function LetterDialog({ name, id }) {
   const poll = useApi(path`/connectors/${name}/dead-letters/${id}`, {}, { intervalMs: 0 });
   /** @type {(title: string, bytes: Bytes) => unknown} */
   const part = (title, bytes) => html`
-    <${Section} title=${title}>${bytes === null ? html`<p class="muted">None</p>` : html`<${JsonView} text=${textOf(bytes)} />`}<//>`;
+    <section class="section"><h3>${title}</h3>${bytes === null ? html`<p class="muted">None</p>` : html`<${JsonView} text=${textOf(bytes)} />`}</section>`;
   /** @param {Content} content */
   function draw({ letter, key, value, headers }) {
     const trace = headers.find(header => header.name === TRACE);
@@ -113,7 +113,7 @@ function Queue({ name }) {
         ${counts.UNCLAIMED > 0 && html`<${Tile} label="Unclaimed" value=${format.number(counts.UNCLAIMED)} hint="replayed one by one" />`}
       <//>
       <${LocalTable} label="Letters" columns=${COLUMNS} rows=${[...letters].reverse()} rowKey=${(/** @type {Letter} */ row) => row.id}
-        onRowClick=${(/** @type {Letter} */ row) => setQuery({ letter: row.id })} toolbar=${toolbar}
+        onRowClick=${(/** @type {Letter} */ row) => setQuery({ letter: row.id }, { replace: false })} toolbar=${toolbar}
         empty=${html`<${Empty} icon="check" title=${all ? 'No dead letters' : 'No pending letters'} />`} />
       <p class="muted">
         ${letters.length === LISTED_MAX && `The list has the last ${format.number(LISTED_MAX)} letters. `}

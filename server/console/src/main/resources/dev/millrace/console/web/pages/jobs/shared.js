@@ -1,4 +1,4 @@
-import { Empty, href, html, loadStyles, Notice } from '../../ui/index.js';
+import { Empty, html, loadStyles, Notice } from '../../ui/index.js';
 
 await loadStyles(import.meta.resolve('./jobs.css'));
 
@@ -22,8 +22,6 @@ await loadStyles(import.meta.resolve('./jobs.css'));
  * @property {Store[]} stores
  * @property {Tally[]} dropped
  */
-
-export const CRUMBS = [{ label: 'Jobs', href: href(['jobs']) }];
 
 export const KINDS = { KEY_VALUE: 'Key-value', WINDOW: 'Windowed', SESSION: 'Sessions' };
 
