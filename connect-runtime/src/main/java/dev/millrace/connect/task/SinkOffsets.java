@@ -38,6 +38,9 @@ final class SinkOffsets {
     /** The known offsets of the consumer group. */
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
+    /** The metadata of this task's last commits. New dead letters change it, also while the offset stays. */
+    private final Map<TopicPartition, String> committedMetadata = new HashMap<>();
+
     /** The partitions whose offset in {@link #committed} is the connector's, and not the group's. */
     private final Set<TopicPartition> keptByConnector = new HashSet<>();
 
@@ -81,6 +84,7 @@ final class SinkOffsets {
         read.keySet().removeAll(partitions);
         delivered.keySet().removeAll(partitions);
         committed.keySet().removeAll(partitions);
+        committedMetadata.keySet().removeAll(partitions);
         keptByConnector.removeAll(partitions);
         safe.keySet().removeAll(partitions);
     }
@@ -228,6 +232,7 @@ final class SinkOffsets {
         Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
         offsets.forEach((partition, offset) -> {
             OffsetAndMetadata limit = delivered.get(partition);
+            OffsetAndMetadata annotated = dead.annotate(partition, offset);
             if (limit == null) {
                 LOG.warn("Not assigned, so not committed: task={} partition={}", id, partition);
             } else if (offset.offset() > limit.offset()) {
@@ -237,8 +242,9 @@ final class SinkOffsets {
                         partition,
                         offset.offset());
             } else if (offset.offset() != committed.getOrDefault(partition, -1L)
+                    || !annotated.metadata().equals(committedMetadata.getOrDefault(partition, ""))
                     || keptByConnector.contains(partition)) {
-                committable.put(partition, dead.annotate(partition, offset));
+                committable.put(partition, annotated);
             }
         });
         return committable;
@@ -246,7 +252,9 @@ final class SinkOffsets {
 
     private void noteCommitted(TopicPartition partition, OffsetAndMetadata offset) {
         keptByConnector.remove(partition);
-        committed.computeIfPresent(partition, (p, before) -> offset.offset());
+        if (committed.replace(partition, offset.offset()) != null) {
+            committedMetadata.put(partition, offset.metadata());
+        }
         // The connector may have moved back during the commit.
         delivered.computeIfPresent(partition, (p, upTo) -> {
             safe.put(partition, Math.min(offset.offset(), upTo.offset()));
