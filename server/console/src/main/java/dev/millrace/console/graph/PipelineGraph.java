@@ -1,5 +1,6 @@
 package dev.millrace.console.graph;
 
+import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.cluster.Sums;
 import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.console.connectors.Health;
@@ -78,13 +79,16 @@ public record PipelineGraph(
                         .toList(),
                 pipeline.views().stream().map(Pipeline.View::title).toList(),
                 pages.get(shown),
-                groups.stream().map(group -> node(group, known, counts)).toList(),
+                groups.stream()
+                        .map(group -> node(group, pipeline.parts(), known, counts))
+                        .toList(),
                 shown,
                 pages.size());
     }
 
     private static TopicNode node(
             TopicGroup group,
+            List<Part> parts,
             Map<String, TopicSummary> known,
             Function<TopicSummary, RecordCounts.@Nullable Count> counts) {
         List<TopicSummary> topics =
@@ -96,14 +100,32 @@ public record PipelineGraph(
                 group.topics().size(),
                 topics,
                 complete ? size(group, topics, counts) : null,
-                complete && topics.stream().allMatch(topic -> topic.recordsPerSecond() != null)
-                        ? topics.stream()
-                                .mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond()))
-                                .sum()
-                        : null,
+                complete ? rate(group, topics, parts) : null,
                 group.ends().writers(),
                 group.ends().rejecters(),
                 group.ends().readers());
+    }
+
+    /** The growth of offsets includes the markers of transactions, so sources that write only here know better. */
+    private static @Nullable Double rate(TopicGroup group, List<TopicSummary> topics, List<Part> parts) {
+        List<Part> writers = parts.stream()
+                .filter(part -> group.ends().writers().contains(part.name()))
+                .toList();
+        double written = writers.stream()
+                .mapToDouble(part -> part.throughput().recordsPerSecond())
+                .sum();
+        if (written > 0
+                && writers.stream()
+                        .allMatch(part -> part.type() == ConnectorType.SOURCE
+                                && part.wiring().outputs().size()
+                                        == group.topics().size())) {
+            return written;
+        }
+        return topics.stream().allMatch(topic -> topic.recordsPerSecond() != null)
+                ? topics.stream()
+                        .mapToDouble(topic -> Objects.requireNonNull(topic.recordsPerSecond()))
+                        .sum()
+                : null;
     }
 
     private static RecordCounts.@Nullable Count size(

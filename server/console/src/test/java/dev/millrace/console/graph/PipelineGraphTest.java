@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class PipelineGraphTest {
 
     private final List<Part> parts = new ArrayList<>();
+    private double partRate;
 
     private void source(String name, Set<String> topics) {
         add(name, ConnectorType.SOURCE, State.RUNNING, new Wiring(Set.of(), topics, Set.of("errors")));
@@ -27,7 +28,7 @@ class PipelineGraphTest {
     }
 
     private void add(String name, ConnectorType type, State state, Wiring wiring) {
-        var throughput = new Throughput(0, 0, null, 0, null);
+        var throughput = new Throughput(0, partRate, null, 0, null);
         parts.add(new Part(
                 name, name, type, "", null, new Health(state, null), throughput, List.of(), List.of(), wiring));
         parts.sort(Part.ORDER);
@@ -42,6 +43,18 @@ class PipelineGraphTest {
                         .collect(Collectors.toMap(
                                 name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))),
                 topic -> new RecordCounts.Count(9, true));
+    }
+
+    @Test
+    void a_topic_has_the_rate_of_the_sources_that_write_only_there() {
+        partRate = 1;
+        source("orders", Set.of("orders"));
+        source("shop", Set.of("customers", "items"));
+
+        assertThat(graph("", 0).topics().stream()
+                        .collect(Collectors.toMap(TopicNode::label, TopicNode::recordsPerSecond)))
+                .containsEntry("orders", 1.0)
+                .containsEntry("items", 2.0);
     }
 
     @Test

@@ -101,7 +101,7 @@ function TopicPanel({ node }) {
   const figures = html`
     <${Properties} items=${[
       node.count > 1 && ['Topic', chosen],
-      ['Rate', format.rate(topic?.recordsPerSecond)],
+      ['Rate', format.rate((node.count === 1 ? node : topic)?.recordsPerSecond)],
       ['Records', sizeText(node.count === 1 ? node.size : estimate, format.number)],
       ['Size', format.bytes(topic?.sizeBytes)],
       ['Partitions', topic?.partitions],
