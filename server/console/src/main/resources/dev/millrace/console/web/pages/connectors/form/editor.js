@@ -43,7 +43,8 @@ function nameErrors(name = '', stored) {
 
 /** @param {Props & {definitions: import('./fields.js').Definition[]}} props */
 function Form({ plugin, stored, deployment, definitions, onApplied, onCancel }) {
-  const draftKey = stored ? `change ${stored.name}` : `new ${plugin}`;
+  // A draft of an older config would undo the changes since then.
+  const [draftKey] = useState(() => JSON.stringify(stored ? Object.entries(stored).sort() : plugin));
   const [config, setConfig] = useState(() => drafts.get(draftKey) ?? stored ?? { 'connector.class': plugin });
   const [json, setJson] = useState(/** @type {{text: string, secrets: Config, error?: string} | null} */ (null));
   const [focused, setFocused] = useState('');
