@@ -18,6 +18,7 @@
     <module>console</module>
     <module>process</module>
     <module>cli</module>
+    <module>layout</module>
     <module>console-tests</module>
     <module>resolver</module>
   </modules>

@@ -25,7 +25,13 @@
       <artifactId>millrace-cli</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The server finds these plugins on its class path. -->
+    <!-- The server finds the layout and these plugins on its class path. -->
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-layout</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-avro-converter</artifactId>

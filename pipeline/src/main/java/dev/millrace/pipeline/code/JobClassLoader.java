@@ -9,37 +9,22 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Creates the class loaders of jobs. The program's classes come first, except for a job's own Avro and Guava. A job can't end
- * the process. Stateless.
- */
+/** Creates the class loaders of jobs. The program's classes come first, except for a job's own Avro. A job can't end the process. Stateless. */
 public final class JobClassLoader {
-
-    private static final String GUAVA_CLASS_FILE = "com/google/common/base/Preconditions.class";
-
-    /** Only the console uses the program's Guava, and no release has all methods of the earlier ones. */
-    private static final List<String> GUAVA_PACKAGES = List.of("com.google.common.", "com.google.thirdparty.");
 
     private JobClassLoader() {}
 
     /** Returns a loader for jars and folders of classes. The caller closes it. */
     public static URLClassLoader of(List<Path> classPath) {
         ClassLoader program = JobClassLoader.class.getClassLoader();
-        ClassLoader parent =
-                has(classPath, GUAVA_CLASS_FILE) ? new HidingClassLoader(program, GUAVA_PACKAGES) : program;
-        return has(classPath, OwnAvroClassLoader.AVRO_CLASS_FILE)
-                ? new OwnAvroClassLoader(urls(classPath), parent)
-                : new ExitGuardClassLoader(null, List.of(urls(classPath)), parent);
+        return hasOwnAvro(classPath)
+                ? new OwnAvroClassLoader(urls(classPath), program)
+                : new ExitGuardClassLoader(null, List.of(urls(classPath)), program);
     }
 
-    /** Returns whether the jars have a library that replaces the program's. */
-    static boolean replacesLibrary(List<Path> classPath) {
-        return has(classPath, OwnAvroClassLoader.AVRO_CLASS_FILE) || has(classPath, GUAVA_CLASS_FILE);
-    }
-
-    private static boolean has(List<Path> classPath, String file) {
+    static boolean hasOwnAvro(List<Path> classPath) {
         try (var own = new URLClassLoader(urls(classPath), null)) {
-            return own.findResource(file) != null;
+            return own.findResource(OwnAvroClassLoader.AVRO_CLASS_FILE) != null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

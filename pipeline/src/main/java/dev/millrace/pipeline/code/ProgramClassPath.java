@@ -13,7 +13,7 @@ final class ProgramClassPath {
 
     /** Adds a job's jars, in the order in which {@link JobClassLoader} finds classes. */
     static List<Path> with(List<Path> jars) {
-        return (JobClassLoader.replacesLibrary(jars)
+        return (JobClassLoader.hasOwnAvro(jars)
                         ? Stream.concat(jars.stream(), entries().map(File::toPath))
                         : Stream.concat(entries().map(File::toPath), jars.stream()))
                 .toList();

@@ -12,7 +12,7 @@ public record Layout(int width, int height, List<Point> nodes, List<List<Point>>
 
     public record Point(int x, int y) {
 
-        static Point of(double x, double y) {
+        public static Point of(double x, double y) {
             return new Point((int) Math.round(x), (int) Math.round(y));
         }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 public record Shape(List<Size> nodes, List<Edge> edges) {
 
     /** A larger graph takes seconds to lay out, and is too large to read. */
-    static final int NODES_MAX = 300;
+    public static final int NODES_MAX = 300;
 
     static final int EDGES_MAX = 600;
 

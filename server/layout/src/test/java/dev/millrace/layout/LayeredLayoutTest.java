@@ -1,15 +1,18 @@
-package dev.millrace.console.layout;
+package dev.millrace.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.console.layout.Layout;
 import dev.millrace.console.layout.Layout.Point;
+import dev.millrace.console.layout.Layouts;
+import dev.millrace.console.layout.Shape;
 import dev.millrace.console.layout.Shape.Edge;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class LayoutsTest {
+class LayeredLayoutTest {
 
     private final Layouts layouts = new Layouts();
 

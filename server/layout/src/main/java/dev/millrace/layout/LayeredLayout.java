@@ -1,6 +1,9 @@
-package dev.millrace.console.layout;
+package dev.millrace.layout;
 
+import dev.millrace.console.layout.Layout;
 import dev.millrace.console.layout.Layout.Point;
+import dev.millrace.console.layout.LayoutAlgorithm;
+import dev.millrace.console.layout.Shape;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
@@ -19,7 +22,7 @@ import org.eclipse.elk.graph.ElkNode;
 import org.eclipse.elk.graph.util.ElkGraphUtil;
 
 /** Arranges a graph in layers from left to right, with the Eclipse Layout Kernel. One thread at a time. */
-final class LayeredLayout {
+public final class LayeredLayout implements LayoutAlgorithm {
 
     private static final double LAYER_GAP = 44;
     private static final double NODE_GAP = 12;
@@ -31,9 +34,8 @@ final class LayeredLayout {
         LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
     }
 
-    private LayeredLayout() {}
-
-    static Layout of(Shape shape) {
+    @Override
+    public Layout arrange(Shape shape) {
         ElkNode graph = emptyGraph();
         List<ElkNode> nodes = new ArrayList<>();
         for (Shape.Size size : shape.nodes()) {

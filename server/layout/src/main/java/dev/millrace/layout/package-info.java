@@ -1,0 +1,2 @@
+/** The layout of the console's graphs. */
+package dev.millrace.layout;
