@@ -2,7 +2,6 @@ package dev.millrace.console.api;
 
 import dev.millrace.connect.rest.JsonErrorMapper;
 import dev.millrace.console.ConsoleContext;
-import dev.millrace.console.layout.Layouts;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -13,15 +12,11 @@ public final class ConsoleResources {
 
     /** Returns the resources and the mappers of errors, to be registered as singletons. No constructor calls the cluster. */
     public static Set<Object> of(ConsoleContext context) {
-        var layouts = new Layouts();
-        if (context.hasWorker()) {
-            layouts.loadInBackground();
-        }
         Set<Object> resources = new LinkedHashSet<>();
         resources.add(new ClusterErrorMapper());
         resources.add(new JsonErrorMapper());
         resources.add(new AboutResource(context));
-        resources.add(new LayoutResource(layouts));
+        resources.add(new LayoutResource());
         resources.add(new TopicsResource(context));
         resources.add(new GroupsResource(context));
         resources.add(new NodesResource(context));

@@ -17,11 +17,9 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class LayoutResource {
 
-    private final Layouts layouts;
+    private final Layouts layouts = new Layouts();
 
-    LayoutResource(Layouts layouts) {
-        this.layouts = layouts;
-    }
+    LayoutResource() {}
 
     @POST
     public Layout layout(@Nullable Shape shape) {

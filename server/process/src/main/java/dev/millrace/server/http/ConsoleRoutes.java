@@ -1,7 +1,6 @@
 package dev.millrace.server.http;
 
 import dev.millrace.server.config.ConsoleAccess;
-import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.Methods;
@@ -50,13 +49,7 @@ public final class ConsoleRoutes implements AutoCloseable {
                         path -> path.startsWith(PATH) || path.equals("/console"),
                         PAGE_THREADS,
                         WAITING_MAX,
-                        new ConsoleGuard(access, new DeployOnFirstRequest(this::deployPage))));
-    }
-
-    /** The API gets ready while the browser loads the page's scripts. */
-    private HttpHandler deployPage() {
-        api.deployInBackground();
-        return new ConsolePage();
+                        new ConsoleGuard(access, new DeployOnFirstRequest(() -> new ConsolePage()))));
     }
 
     static boolean isApi(String path) {

@@ -30,13 +30,6 @@ final class DeployOnFirstRequest implements HttpHandler {
         }
     }
 
-    /** Starts to create the handlers for a request that is about to come. After a failure, that request tries again. */
-    void deployInBackground() {
-        var thread = new Thread(this::deploy, "millrace-http-deployment");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     private synchronized HttpHandler deploy() {
         HttpHandler handler = deployed;
         if (handler == null) {

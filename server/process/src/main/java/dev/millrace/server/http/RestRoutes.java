@@ -14,7 +14,6 @@ public final class RestRoutes implements AutoCloseable {
     private static final int HEALTH_THREADS = 2;
 
     private final CompletableFuture<Supplier<Set<Object>>> resources = new CompletableFuture<>();
-    private final DeployOnFirstRequest deployment;
     private volatile HttpHandler current;
 
     /** Creates the routes of Connect's REST API. */
@@ -23,9 +22,8 @@ public final class RestRoutes implements AutoCloseable {
     }
 
     RestRoutes(String name) {
-        deployment = new DeployOnFirstRequest(
+        current = new DeployOnFirstRequest(
                 () -> Resteasy.deploy(name, resources.join().get()));
-        current = deployment;
     }
 
     /**
@@ -46,13 +44,6 @@ public final class RestRoutes implements AutoCloseable {
         return List.of(
                 new Route(Route.path("/health"::equals), HEALTH_THREADS, handler()),
                 Route.limited(path -> true, limits.runningMax(), limits.waitingMax(), handler()));
-    }
-
-    /** Starts to deploy the resources, if they have been added. */
-    void deployInBackground() {
-        if (resources.isDone() && !resources.isCancelled()) {
-            deployment.deployInBackground();
-        }
     }
 
     HttpHandler handler() {
