@@ -14,8 +14,11 @@ import dev.millrace.connect.worker.answer.ConnectorInfo;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.PluginInfo;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
+import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.Hold;
@@ -143,6 +146,27 @@ public final class ConnectWorker implements AutoCloseable {
 
     public WorkerViews views() {
         return new WorkerViews(this);
+    }
+
+    /** See {@link WorkerViews#statusDetails}. Programs that embed a worker call this and the next four views here. */
+    public StatusDetails statusDetails(String name) {
+        return views().statusDetails(name);
+    }
+
+    public WorkerProgress progress() {
+        return views().progress();
+    }
+
+    public List<PluginInfo> plugins(boolean connectorsOnly) {
+        return views().plugins(connectorsOnly);
+    }
+
+    public List<ConfigValidation.Definition> pluginConfig(String plugin) {
+        return views().pluginConfig(plugin);
+    }
+
+    public List<ConfigValidation.Definition> pluginConfig(String plugin, String version) {
+        return views().pluginConfig(plugin, version);
     }
 
     /** Returns the settings of the worker. */
