@@ -112,20 +112,27 @@ public final class PlanStore implements StorageLog.Reader {
      */
     public void executeAll(ConfigWriter writer, Supplier<Batch> decide) {
         synchronized (oneCommand) {
-            writer.write(() -> {
-                Batch batch = decide.get();
-                List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
-                for (PlanCommand command : batch.commands()) {
-                    Decision<PlanEvent> decision = decide(command);
-                    if (decision instanceof Decision.Refused<?> refused) {
-                        throw new ConnectException(refused.message());
-                    }
-                    records.addAll(records(decision));
-                }
-                records.addAll(batch.others());
-                return records;
-            });
+            writer.write(() -> recordsOfBatch(decide));
         }
+    }
+
+    /** Another worker's write can arrive during the decision. A command that it has outdated is decided again. */
+    private List<ProducerRecord<byte[], byte[]>> recordsOfBatch(Supplier<Batch> decide) {
+        long version = image.version();
+        Batch batch = decide.get();
+        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+        for (PlanCommand command : batch.commands()) {
+            Decision<PlanEvent> decision = decide(command);
+            if (decision instanceof Decision.Refused<?> refused) {
+                if (image.version() != version) {
+                    return recordsOfBatch(decide);
+                }
+                throw new ConnectException(refused.message());
+            }
+            records.addAll(records(decision));
+        }
+        records.addAll(batch.others());
+        return records;
     }
 
     private Decision<PlanEvent> decide(PlanCommand command) {
