@@ -3,8 +3,6 @@ package dev.millrace.server.http;
 import dev.millrace.server.config.ServerConfig;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.server.handlers.RequestLimit;
-import io.undertow.server.handlers.RequestLimitingHandler;
 import io.undertow.util.StatusCodes;
 import java.util.function.Predicate;
 
@@ -23,11 +21,7 @@ public final class Route {
 
     /** Returns a route that processes {@code runningMax} requests at a time, and refuses those beyond its queue. */
     static Route limited(Predicate<String> paths, int runningMax, int waitingMax, HttpHandler handler) {
-        var limit = new RequestLimit(runningMax, waitingMax);
-        limit.setFailureHandler(Refusal.always(
-                StatusCodes.SERVICE_UNAVAILABLE,
-                runningMax + " requests are being processed and " + waitingMax + " more wait: try again later"));
-        return new Route(path(paths), runningMax, new RequestLimitingHandler(limit, handler));
+        return new Route(path(paths), runningMax, new RequestQueue(runningMax, waitingMax, handler));
     }
 
     /** Returns the last route of a listener without the REST API. */

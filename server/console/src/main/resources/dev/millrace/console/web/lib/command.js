@@ -20,7 +20,7 @@ export function quote(value) {
   return `$'${escaped}'`;
 }
 
-/** Returns the address of the node's schema registry; null if it has none, or the one that commands assume. */
+/** Returns the address of the node's schema registry; null if it has none, or the commands' default. */
 export const otherRegistry = () => !about.registryUrl || DEFAULT_URL.test(about.registryUrl) ? null : about.registryUrl;
 
 /** @param {'worker' | 'brokers' | 'none'} via */
