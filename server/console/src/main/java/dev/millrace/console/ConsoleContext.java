@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.connectors.Owners;
+import dev.millrace.console.layout.Layouts;
 import dev.millrace.console.schemas.Subjects;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,6 +42,7 @@ public final class ConsoleContext implements AutoCloseable {
     private final @Nullable String schemaRegistryUrl;
     private final @Nullable Supplier<ConnectWorker> worker;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Layouts layouts = new Layouts();
     private @Nullable Admin admin;
     private @Nullable SharedCluster cluster;
     private @Nullable Owners owners;
@@ -130,6 +132,17 @@ public final class ConsoleContext implements AutoCloseable {
         return topic.equals(config.configTopic().name())
                 || topic.equals(config.historyTopic())
                 || CONFIG_TOPIC.matcher(topic).matches();
+    }
+
+    public Layouts layouts() {
+        return layouts;
+    }
+
+    /** Loads the classes that draw a graph, since the console of a worker opens on one. It takes about a second. */
+    public void preload() {
+        if (hasWorker()) {
+            layouts.preload();
+        }
     }
 
     public boolean hasWorker() {

@@ -14,7 +14,8 @@ class LibraryTest extends BrowserCase {
     private static Object call(String body, Object input) {
         browser.open("#/library");
         return browser.script(
-                "const [input] = arguments; return import('/console/ui/index.js').then(async ui => {" + body + "})",
+                "const [input] = arguments; const index = document.querySelector('link[href$=\"/ui/index.js\"]').href;"
+                        + " return import(index).then(async ui => {" + body + "})",
                 input);
     }
 

@@ -10,13 +10,14 @@ public final class ConsoleResources {
 
     private ConsoleResources() {}
 
-    /** Returns the resources and the mappers of errors, to be registered as singletons. No constructor calls the cluster. */
+    /** Returns the resources and their providers, to be registered as singletons. No constructor calls the cluster. */
     public static Set<Object> of(ConsoleContext context) {
         Set<Object> resources = new LinkedHashSet<>();
+        resources.add(new JsonMapperResolver());
         resources.add(new ClusterErrorMapper());
         resources.add(new JsonErrorMapper());
         resources.add(new AboutResource(context));
-        resources.add(new LayoutResource());
+        resources.add(new LayoutResource(context.layouts()));
         resources.add(new TopicsResource(context));
         resources.add(new GroupsResource(context));
         resources.add(new NodesResource(context));

@@ -17,9 +17,11 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 public final class LayoutResource {
 
-    private final Layouts layouts = new Layouts();
+    private final Layouts layouts;
 
-    LayoutResource() {}
+    LayoutResource(Layouts layouts) {
+        this.layouts = layouts;
+    }
 
     @POST
     public Layout layout(@Nullable Shape shape) {

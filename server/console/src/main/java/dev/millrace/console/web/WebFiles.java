@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 
 /** Reads the page's own files and those of its libraries from the class path, and keeps them. Thread-safe. */
 public final class WebFiles {
@@ -33,24 +36,54 @@ public final class WebFiles {
     private static final Library UPLOT = new Library("org.webjars.npm/uplot", "webjars/uplot");
 
     private final Map<String, WebFile> found = new ConcurrentHashMap<>();
+    private final String versionFolder = "v" + version() + "/";
 
     /**
-     * Returns a file, if it exists.
+     * Returns a file, if it exists. The page refers to the others in a folder that is named after this build.
      *
      * @param path relative to the page; empty for the page itself
      */
     public Optional<WebFile> find(String path) {
-        String name = path.isEmpty() ? "index.html" : path;
+        if (path.startsWith(versionFolder)) {
+            return read(path.substring(versionFolder.length())).map(WebFile::asImmutable);
+        }
+        return read(path.isEmpty() ? IndexPage.NAME : path);
+    }
+
+    private Optional<WebFile> read(String name) {
         Matcher parts = PATH.matcher(name);
         if (!parts.matches() || name.contains("//")) {
             return Optional.empty();
         }
         String mediaType = MEDIA_TYPES.getOrDefault(parts.group("extension"), "");
         return Optional.ofNullable(found.computeIfAbsent(name, same -> text(name)
+                .map(text -> name.equals(IndexPage.NAME) ? IndexPage.of(text, versionFolder, WebFiles::text) : text)
                 .map(text -> text.getBytes(UTF_8))
-                .map(content -> new WebFile(
-                        mediaType, content, UUID.nameUUIDFromBytes(content).toString()))
+                .map(content -> new WebFile(mediaType, content, checksum(content), false))
                 .orElse(null)));
+    }
+
+    /** Nodes with the same jars have the same version. Files in a folder may change, so each start has its own. */
+    private static String version() {
+        try {
+            Path jar = Path.of(WebFiles.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            String own = Files.isDirectory(jar)
+                    ? Long.toString(System.currentTimeMillis())
+                    : checksum(Files.readAllBytes(jar));
+            return checksum((own + PREACT.version() + HTM.version() + UPLOT.version()).getBytes(UTF_8));
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException("The console's jar can't be read", e);
+        }
+    }
+
+    private static String checksum(byte[] content) {
+        var crc = new CRC32();
+        crc.update(content);
+        return Long.toHexString(crc.getValue());
     }
 
     private static Optional<String> text(String name) {
@@ -79,18 +112,19 @@ public final class WebFiles {
     private record Library(String artifact, String folder) {
 
         Optional<String> read(String file) {
-            return resource("META-INF/maven/" + artifact + "/pom.properties")
-                    .flatMap(pom -> resource("META-INF/resources/" + folder + "/" + version(pom) + "/" + file));
+            return resource("META-INF/resources/" + folder + "/" + version() + "/" + file);
         }
 
-        private static String version(String pom) {
+        String version() {
+            String pom =
+                    resource("META-INF/maven/" + artifact + "/pom.properties").orElse("");
             var properties = new Properties();
             try {
                 properties.load(new StringReader(pom));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return properties.getProperty("version");
+            return properties.getProperty("version", "");
         }
     }
 }

@@ -57,17 +57,19 @@ final class ConsoleService implements AutoCloseable {
                 connect.unstarted().onPeerCall(request -> PeerAnswers.answer(open(registryUrl), request));
             }
         }
-        routes.serve(() -> {
-            Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
-            resources.add(RecordedLastHour.resource(lastHour));
-            for (Object resource : restApi) {
-                if (resource instanceof ExtensionComponents) {
-                    resources.add(resource);
-                    resources.add(new StartOnFirstRequest(connect)); // An extension may ask for the connectors.
-                }
-            }
-            return resources;
-        });
+        routes.serve(
+                () -> {
+                    Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
+                    resources.add(RecordedLastHour.resource(lastHour));
+                    for (Object resource : restApi) {
+                        if (resource instanceof ExtensionComponents) {
+                            resources.add(resource);
+                            resources.add(new StartOnFirstRequest(connect)); // An extension may ask for the connectors.
+                        }
+                    }
+                    return resources;
+                },
+                () -> open(registryUrl).preload());
     }
 
     private synchronized ConsoleContext open(@Nullable String registryUrl) {

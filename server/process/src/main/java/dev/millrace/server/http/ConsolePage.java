@@ -11,7 +11,7 @@ import io.undertow.util.Methods;
 import io.undertow.util.StatusCodes;
 import java.nio.ByteBuffer;
 
-/** Serves the files of the console's page. Browsers revalidate them at each load, and so never mix two releases. */
+/** Serves the files of the console's page. Browsers revalidate the page at each load, and keep the files of its version. */
 final class ConsolePage implements HttpHandler {
 
     private final WebFiles files = new WebFiles();
@@ -43,7 +43,8 @@ final class ConsolePage implements HttpHandler {
 
     private static void send(HttpServerExchange exchange, WebFile file) {
         var tag = new ETag(false, file.checksum());
-        exchange.getResponseHeaders().put(Headers.CACHE_CONTROL, "no-cache").put(Headers.ETAG, tag.toString());
+        String caching = file.immutable() ? "private, max-age=31536000, immutable" : "no-cache";
+        exchange.getResponseHeaders().put(Headers.CACHE_CONTROL, caching).put(Headers.ETAG, tag.toString());
         if (ETagUtils.handleIfNoneMatch(exchange, tag, true)) {
             exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, file.mediaType());
             exchange.getResponseSender().send(ByteBuffer.wrap(file.content()));

@@ -1,6 +1,7 @@
 package dev.millrace.server.http;
 
 import dev.millrace.server.config.ConsoleAccess;
+import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.Headers;
 import io.undertow.util.Methods;
@@ -8,12 +9,17 @@ import io.undertow.util.StatusCodes;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.common.utils.KafkaThread;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Owns the routes of the console. No class of it is loaded before its first request. Thread-safe. */
 public final class ConsoleRoutes implements AutoCloseable {
 
     /** The path of the page. */
     public static final String PATH = "/console/";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
 
     private static final String API = PATH + "api/";
     private static final int API_THREADS = 8;
@@ -24,6 +30,7 @@ public final class ConsoleRoutes implements AutoCloseable {
 
     private final ConsoleAccess access;
     private final RestRoutes api = new RestRoutes("console");
+    private volatile List<Runnable> preloads = List.of();
 
     public ConsoleRoutes(ConsoleAccess access) {
         this.access = access;
@@ -33,9 +40,26 @@ public final class ConsoleRoutes implements AutoCloseable {
      * Starts to answer the page's requests.
      *
      * @param resources returns instances of JAX-RS resource and provider classes; called by the first request
+     * @param preload loads further classes that the first page needs
      */
-    public void serve(Supplier<Set<Object>> resources) {
+    public void serve(Supplier<Set<Object>> resources, Runnable preload) {
         api.serve(resources);
+        preloads = List.of(api::deploy, preload);
+    }
+
+    /** The server loads its classes while the first browser loads its scripts. */
+    private HttpHandler page() {
+        preloads.forEach(task ->
+                KafkaThread.daemon("console-preload", () -> preload(task)).start());
+        return new ConsolePage();
+    }
+
+    private static void preload(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.debug("Preloading failed: the first request will try again, and report it", e);
+        }
     }
 
     public List<Route> routes() {
@@ -49,7 +73,7 @@ public final class ConsoleRoutes implements AutoCloseable {
                         path -> path.startsWith(PATH) || path.equals("/console"),
                         PAGE_THREADS,
                         WAITING_MAX,
-                        new ConsoleGuard(access, new DeployOnFirstRequest(() -> new ConsolePage()))));
+                        new ConsoleGuard(access, new DeployOnFirstRequest(this::page))));
     }
 
     static boolean isApi(String path) {

@@ -30,7 +30,7 @@ final class DeployOnFirstRequest implements HttpHandler {
         }
     }
 
-    private synchronized HttpHandler deploy() {
+    synchronized HttpHandler deploy() {
         HttpHandler handler = deployed;
         if (handler == null) {
             handler = deployment.get();

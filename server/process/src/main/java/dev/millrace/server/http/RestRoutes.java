@@ -14,6 +14,7 @@ public final class RestRoutes implements AutoCloseable {
     private static final int HEALTH_THREADS = 2;
 
     private final CompletableFuture<Supplier<Set<Object>>> resources = new CompletableFuture<>();
+    private final DeployOnFirstRequest deployment;
     private volatile HttpHandler current;
 
     /** Creates the routes of Connect's REST API. */
@@ -22,8 +23,14 @@ public final class RestRoutes implements AutoCloseable {
     }
 
     RestRoutes(String name) {
-        current = new DeployOnFirstRequest(
+        deployment = new DeployOnFirstRequest(
                 () -> Resteasy.deploy(name, resources.join().get()));
+        current = deployment;
+    }
+
+    /** Deploys the resources ahead of the first request, and waits for it. */
+    void deploy() {
+        deployment.deploy();
     }
 
     /**

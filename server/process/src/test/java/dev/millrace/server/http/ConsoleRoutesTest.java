@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ class ConsoleRoutesTest {
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
 
     private final Resource resource = new Resource();
+    private final CompletableFuture<Boolean> preloaded = new CompletableFuture<>();
     private HttpServer server;
 
     /** The address that the routes see instead of the real client's. */
@@ -72,7 +75,7 @@ class ConsoleRoutesTest {
 
     private void start(ConsoleAccess access) {
         var console = new ConsoleRoutes(access);
-        console.serve(() -> Set.of(resource));
+        console.serve(() -> Set.of(resource), () -> preloaded.complete(true));
         var rest = new RestRoutes();
         rest.serve(() -> Set.of(resource));
         var fromPeer = new Route(
@@ -146,6 +149,41 @@ class ConsoleRoutesTest {
                 .doesNotContain("unsafe-");
         assertThat(get("/console/", LOCAL, "If-None-Match: " + tag)).startsWith("HTTP/1.1 304 ");
         assertThat(get("/console/main.js", LOCAL, "If-None-Match: " + tag)).startsWith("HTTP/1.1 200 ");
+    }
+
+    @Test
+    void lets_browsers_keep_the_files_of_this_build_only() throws IOException {
+        start(ConsoleAccess.LOOPBACK);
+
+        List<String> links = Pattern.compile("(?:href|src)=\"(.+?)\"")
+                .matcher(get("/console/", LOCAL))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+
+        assertThat(links)
+                .anyMatch(link -> link.endsWith("/vendor/preact.js"))
+                .anyMatch(link -> link.endsWith("/ui/table.js"));
+        for (String link : links) {
+            assertThat(get("/console/" + link, LOCAL))
+                    .as(link)
+                    .startsWith("HTTP/1.1 200 ")
+                    .contains("immutable");
+        }
+        assertThat(get("/console/main.js", LOCAL)).contains("no-cache").doesNotContain("immutable");
+        assertThat(get("/console/v0/main.js", LOCAL))
+                .startsWith("HTTP/1.1 404 ")
+                .doesNotContain("immutable");
+    }
+
+    @Test
+    void the_first_page_starts_the_preload() throws Exception {
+        start(ConsoleAccess.LOOPBACK);
+        assertThat(preloaded).isNotDone();
+
+        get("/console/", LOCAL);
+
+        assertThat(preloaded).succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

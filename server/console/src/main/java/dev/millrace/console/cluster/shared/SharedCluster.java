@@ -31,7 +31,7 @@ import org.apache.kafka.common.utils.ThreadUtils;
  */
 public final class SharedCluster implements AutoCloseable {
     /** A request answers with the figures that it has after this time. */
-    private static final Duration REQUEST_WAIT = Duration.ofMillis(400);
+    private static final Duration REQUEST_WAIT = Duration.ofMillis(250);
 
     /** The wait of a load for one broker. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);

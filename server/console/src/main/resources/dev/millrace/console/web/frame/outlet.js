@@ -1,4 +1,4 @@
-import { html, useEffect, useErrorBoundary, useState } from '../lib/preact.js';
+import { html, useErrorBoundary, useLayoutEffect, useState } from '../lib/preact.js';
 import { match } from '../lib/router.js';
 import { ROUTES } from '../routes.js';
 import { PageHeader } from '../ui/page.js';
@@ -22,7 +22,7 @@ const MISSING = {
 function Page({ route, names, node }) {
   const [{ module, error }, setLoaded] = useState(/** @type {{module?: {default: unknown}, error?: unknown}} */ ({}));
   const [crash] = useErrorBoundary(reportError);
-  useEffect(() => {
+  useLayoutEffect(() => {
     route.page().then(loaded => setLoaded({ module: loaded }), failure => {
       reportError(failure);
       setLoaded({ error: new Error('The page\'s files could not be loaded: check that the server is running', { cause: failure }) });

@@ -4,7 +4,7 @@ import { parseJson, stringifyJson } from './json.js';
 /** @typedef {{query?: Query, signal?: AbortSignal}} RequestOptions */
 
 /** The base of the server's routes, also below the path of a reverse proxy. */
-export const SERVER = Object.assign(new URL('../../', import.meta.url), { username: '', password: '' });
+export const SERVER = Object.assign(new URL('../', document.baseURI), { username: '', password: '' });
 
 const CONSOLE_API = new URL('console/api/', SERVER);
 

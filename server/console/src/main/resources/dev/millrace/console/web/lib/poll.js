@@ -1,5 +1,5 @@
 import { api, ApiError, queryString } from './api.js';
-import { useCallback, useEffect, useRef, useState } from './preact.js';
+import { useCallback, useLayoutEffect, useRef, useState } from './preact.js';
 
 /**
  * @template T
@@ -73,7 +73,8 @@ export function usePoll(load, dependencies, { intervalMs = INTERVAL_MS, keep = f
   const isCurrent = others => others?.length === dependencies.length
     && others.every((each, i) => Object.is(each, dependencies[i]));
 
-  useEffect(() => {
+  // An ordinary effect would hold the request back until the next frame has been painted.
+  useLayoutEffect(() => {
     poller.current = repeat(async stopped => {
       const overdue = AbortSignal.timeout(ANSWER_MS_MAX);
       try {
