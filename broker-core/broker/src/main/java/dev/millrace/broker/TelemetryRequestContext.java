@@ -1,9 +1,7 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.request.telemetry.TelemetryReceivers.Sender;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
@@ -18,19 +16,12 @@ record TelemetryRequestContext(Sender sender, SecurityProtocol securityProtocol)
 
     @Override
     public KafkaPrincipal principal() {
-        String principal = sender.peer().principal();
-        int colon = principal.indexOf(':');
-        return new KafkaPrincipal(principal.substring(0, colon), principal.substring(colon + 1));
+        return sender.peer().principal();
     }
 
     @Override
     public InetAddress clientAddress() {
-        try {
-            return InetAddress.getByName(sender.peer().address());
-        } catch (UnknownHostException e) {
-            // Can't happen: the address is numeric, so no name is resolved.
-            throw new UncheckedIOException(e);
-        }
+        return sender.peer().address();
     }
 
     @Override

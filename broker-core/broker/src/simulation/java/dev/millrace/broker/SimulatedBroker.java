@@ -23,6 +23,7 @@ import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
  * A broker assembled as in {@link Broker}, but without sockets and threads: its loops run in random order, and its disk
@@ -199,7 +202,13 @@ final class SimulatedBroker {
     void send(ApiMessage request, int version, Consumer<ApiMessage> answered) {
         SerializedRequest serialized = SerializedRequest.of(request, version);
         ApiRequest.Peer peer = new ApiRequest.Peer(
-                "1", "/127.0.0.1", 4711, "User:ANONYMOUS", "PLAINTEXT", ApiRequest.Software.UNKNOWN);
+                "1",
+                InetAddress.getLoopbackAddress(),
+                4711,
+                KafkaPrincipal.ANONYMOUS,
+                "PLAINTEXT",
+                SecurityProtocol.PLAINTEXT,
+                ApiRequest.Software.UNKNOWN);
         boolean[] answers = {false};
         table.dispatch(new ApiRequest<>(serialized.header(), serialized.body(), peer), new ResponseCallback<>() {
             @Override

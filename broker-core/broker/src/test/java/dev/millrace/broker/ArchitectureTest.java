@@ -229,7 +229,7 @@ class ArchitectureTest {
             case "java.nio.channels" -> !name.endsWith(".WritableByteChannel");
             case "java.nio.file" -> !name.endsWith("Exception");
             case "java.io" -> name.contains(".File") || name.endsWith(".RandomAccessFile");
-            case "java.net" -> true;
+            case "java.net" -> !name.endsWith(".InetAddress");
             case "java.util.concurrent" ->
                 name.endsWith("Executors")
                         || name.endsWith("ExecutorService")

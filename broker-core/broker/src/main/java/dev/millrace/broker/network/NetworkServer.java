@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,7 +190,13 @@ public final class NetworkServer implements AutoCloseable {
         String id = local.getAddress().getHostAddress() + ":" + local.getPort() + "-" + host + ":" + remote.getPort()
                 + "-" + accepted.getAndIncrement();
         return new ApiRequest.Peer(
-                id, "/" + host, remote.getPort(), "User:ANONYMOUS", listener.listener(), ApiRequest.Software.UNKNOWN);
+                id,
+                remote.getAddress(),
+                remote.getPort(),
+                KafkaPrincipal.ANONYMOUS,
+                listener.listener(),
+                listener.securityProtocol(),
+                ApiRequest.Software.UNKNOWN);
     }
 
     /**

@@ -39,7 +39,7 @@ final class Throttle {
         double percent = inFlight.busyNanos(System.nanoTime()) * 100.0 / TimeUnit.SECONDS.toNanos(1);
         int busyMs = quotas.use(
                 ClientQuotas.Kind.REQUEST_PERCENTAGE,
-                connection.peer().principal(),
+                connection.peer().user(),
                 clientId == null ? "" : clientId,
                 percent,
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

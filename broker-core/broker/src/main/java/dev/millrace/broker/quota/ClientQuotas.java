@@ -82,8 +82,8 @@ public final class ClientQuotas {
      *
      * @return the throttle time in milliseconds
      */
-    public synchronized int use(Kind kind, String principal, String clientId, double amount, long nowMs) {
-        AppliedQuota applied = applied(kind, principal, clientId);
+    public synchronized int use(Kind kind, String user, String clientId, double amount, long nowMs) {
+        AppliedQuota applied = applied(kind, user, clientId);
         if (applied == null) {
             return 0;
         }
@@ -97,9 +97,9 @@ public final class ClientQuotas {
      *
      * @return the throttle time in milliseconds; if it is positive, nothing was recorded and the client must wait
      */
-    public synchronized int tryUse(Kind kind, String principal, String clientId, double amount, long nowMs) {
-        int throttleMs = use(kind, principal, clientId, amount, nowMs);
-        AppliedQuota applied = throttleMs > 0 ? applied(kind, principal, clientId) : null;
+    public synchronized int tryUse(Kind kind, String user, String clientId, double amount, long nowMs) {
+        int throttleMs = use(kind, user, clientId, amount, nowMs);
+        AppliedQuota applied = throttleMs > 0 ? applied(kind, user, clientId) : null;
         SlidingRate rate = applied == null ? null : rates.get(applied.scope());
         if (rate != null) {
             rate.add(-amount, nowMs);
@@ -165,8 +165,8 @@ public final class ClientQuotas {
     }
 
     /** Returns the maximum use over all windows together; unlimited without a quota. */
-    public double amountMax(Kind kind, String principal, String clientId) {
-        AppliedQuota applied = applied(kind, principal, clientId);
+    public double amountMax(Kind kind, String user, String clientId) {
+        AppliedQuota applied = applied(kind, user, clientId);
         return applied == null ? Double.MAX_VALUE : applied.quota() * (windows - 1) * windowMs / 1000;
     }
 
@@ -177,8 +177,8 @@ public final class ClientQuotas {
      * @param strict whether to reject, without recording, when no tokens are left
      * @return the throttle time in milliseconds; if it is positive and {@code strict} is set, the request was rejected
      */
-    public synchronized int mutate(String principal, String clientId, double amount, boolean strict, long nowMs) {
-        AppliedQuota applied = applied(Kind.CONTROLLER_MUTATIONS, principal, clientId);
+    public synchronized int mutate(String user, String clientId, double amount, boolean strict, long nowMs) {
+        AppliedQuota applied = applied(Kind.CONTROLLER_MUTATIONS, user, clientId);
         if (applied == null) {
             return 0;
         }
@@ -193,12 +193,11 @@ public final class ClientQuotas {
         return strict ? 0 : bucket.refillMs(applied.quota(), maxTokens, nowMs);
     }
 
-    private @Nullable AppliedQuota applied(Kind kind, String principal, String clientId) {
+    private @Nullable AppliedQuota applied(Kind kind, String user, String clientId) {
         Map<ClientQuotaEntity, Map<String, Double>> current = quotas;
         if (current.isEmpty()) {
             return null;
         }
-        String user = principal.substring(principal.indexOf(':') + 1);
         for (boolean[] named : LOOKUP_ORDER) {
             Map<String, String> entity = new HashMap<>();
             if (named[0]) {

@@ -19,5 +19,9 @@ public interface ApiHandler<Q extends AbstractRequest, R extends ApiMessage> {
         return true;
     }
 
+    /** Returns the rights that a request needs. Called once, and only on a node with an authorizer. */
+    AccessRule<Q, R> rule();
+
+    /** Handles a request that the rule has passed on, or any request on a node without an authorizer. */
     void handle(ApiRequest<Q> request, ResponseCallback<R> callback);
 }

@@ -14,10 +14,11 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dispatches decoded requests to the handler of their API key. Immutable; any thread. */
+/** Dispatches decoded requests to the handler of their API key, through its access rule. Immutable; any thread. */
 public final class ApiHandlers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandlers.class);
@@ -25,22 +26,36 @@ public final class ApiHandlers {
     private final Map<ApiKeys, ApiHandler<?, ?>> handlers = new EnumMap<>(ApiKeys.class);
     private final List<DisconnectListener> disconnectListeners = new ArrayList<>();
     private final SupportedVersions versions;
+    private final @Nullable AccessPolicy policy;
 
-    /** Registers the handlers and adds one for ApiVersions, which lists them all. */
+    /** Registers the handlers of a node without an authorizer. */
     public ApiHandlers(Collection<ApiHandler<?, ?>> handlers, ApiVersionsHandler.Features features) {
+        this(handlers, features, null);
+    }
+
+    /**
+     * Registers the handlers and adds one for ApiVersions, which lists them all.
+     *
+     * @param policy null on a node without an authorizer
+     */
+    public ApiHandlers(
+            Collection<ApiHandler<?, ?>> handlers,
+            ApiVersionsHandler.Features features,
+            @Nullable AccessPolicy policy) {
+        this.policy = policy;
         handlers.forEach(this::add);
-        ApiVersionsHandler apiVersions = new ApiVersionsHandler(this, features);
-        add(apiVersions);
+        add(new ApiVersionsHandler(this, features));
         this.versions =
                 new SupportedVersions(this.handlers.keySet(), key -> Objects.requireNonNull(this.handlers.get(key))
                         .isAdvertised());
     }
 
     private void add(ApiHandler<?, ?> handler) {
-        ApiHandler<?, ?> other = handlers.putIfAbsent(handler.key(), handler);
+        ApiHandler<?, ?> other =
+                handlers.putIfAbsent(handler.key(), policy == null ? handler : GuardedHandler.of(handler, policy));
         if (other != null) {
             throw new IllegalArgumentException(
-                    handler.key() + " has two handlers: " + other.getClass() + ", " + handler.getClass());
+                    handler.key() + " has two handlers; the second is " + handler.getClass());
         }
         if (handler instanceof DisconnectListener listener) {
             disconnectListeners.add(listener);

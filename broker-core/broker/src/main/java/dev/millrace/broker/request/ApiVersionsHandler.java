@@ -42,6 +42,11 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     }
 
     @Override
+    public AccessRule<ApiVersionsRequest, ApiVersionsResponseData> rule() {
+        return AccessRule.open();
+    }
+
+    @Override
     public void handle(ApiRequest<ApiVersionsRequest> request, ResponseCallback<ApiVersionsResponseData> callback) {
         if (request.body().hasUnsupportedRequestVersion()) {
             callback.fail(Errors.UNSUPPORTED_VERSION.exception());

@@ -59,7 +59,7 @@ public record BrokerContext(
     public int useMutationQuota(ApiRequest<?> request, double partitions, boolean strict) {
         return quotas.isEmpty()
                 ? 0
-                : quotas.mutate(request.peer().principal(), request.clientId(), partitions, strict, nowMs.getAsLong());
+                : quotas.mutate(request.peer().user(), request.clientId(), partitions, strict, nowMs.getAsLong());
     }
 
     /** @throws InvalidRequestException when the resource name is not the id of this broker */

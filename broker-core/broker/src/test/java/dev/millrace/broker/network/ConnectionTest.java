@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.request.AccessRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.log.segment.FakeSlice;
@@ -15,6 +16,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCounted;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,14 +52,22 @@ import org.apache.kafka.common.requests.HeartbeatResponse;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
 
-    private static final ApiRequest.Peer PEER =
-            new ApiRequest.Peer("id", "/127.0.0.1", 4711, "User:ANONYMOUS", "PLAINTEXT", ApiRequest.Software.UNKNOWN);
+    private static final ApiRequest.Peer PEER = new ApiRequest.Peer(
+            "id",
+            InetAddress.getLoopbackAddress(),
+            4711,
+            KafkaPrincipal.ANONYMOUS,
+            "PLAINTEXT",
+            SecurityProtocol.PLAINTEXT,
+            ApiRequest.Software.UNKNOWN);
 
     private static final ConnectionLimits LIMITS = limits(Integer.MAX_VALUE, null);
 
@@ -117,7 +127,12 @@ class ConnectionTest {
         }
 
         @Override
-        public ApiKeys key() {
+public AccessRule<Q, R> rule() {
+return AccessRule.open();
+}
+
+@Override
+public ApiKeys key() {
             return key;
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.log.segment.FakeSlice;
 import dev.millrace.broker.quota.ClientQuotas;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
@@ -82,6 +83,11 @@ class WaitingFetchTest {
         }
 
         @Override
+        public AccessRule<FetchRequest, FetchResponseData> rule() {
+            return AccessRule.open();
+        }
+
+        @Override
         public void handle(ApiRequest<FetchRequest> request, ResponseCallback<FetchResponseData> callback) {
             fetches.add(callback);
         }
@@ -92,6 +98,11 @@ class WaitingFetchTest {
         @Override
         public ApiKeys key() {
             return ApiKeys.HEARTBEAT;
+        }
+
+        @Override
+        public AccessRule<HeartbeatRequest, HeartbeatResponseData> rule() {
+            return AccessRule.open();
         }
 
         @Override

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Uses the default quota windows: 11 of one second each. */
 class ClientQuotasTest {
 
-    private static final String USER = "User:ann";
+    private static final String USER = "ann";
 
     private final ClientQuotas quotas = new ClientQuotas(11, 1);
     private final Map<ClientQuotaEntity, Map<String, Double>> set = new HashMap<>();

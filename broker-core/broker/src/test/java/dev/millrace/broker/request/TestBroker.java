@@ -37,6 +37,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
@@ -56,6 +57,8 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
  * Runs the request handlers of broker 1 with an in-memory disk, in virtual time. Requests and responses are serialized
@@ -212,8 +215,14 @@ public final class TestBroker {
     public void disconnect() {
         for (ApiHandler<?, ?> handler : handlers) {
             if (handler instanceof DisconnectListener listener) {
-                listener.onDisconnected(
-                        new ApiRequest.Peer("1", "/127.0.0.1", 4711, "User:ANONYMOUS", "PLAINTEXT", software));
+                listener.onDisconnected(new ApiRequest.Peer(
+                        "1",
+                        InetAddress.getLoopbackAddress(),
+                        4711,
+                        KafkaPrincipal.ANONYMOUS,
+                        "PLAINTEXT",
+                        SecurityProtocol.PLAINTEXT,
+                        software));
             }
         }
     }
@@ -229,7 +238,14 @@ public final class TestBroker {
                     new ApiRequest<>(
                             header,
                             body,
-                            new ApiRequest.Peer("1", "/127.0.0.1", 4711, "User:ANONYMOUS", listener, software)),
+                            new ApiRequest.Peer(
+                                    "1",
+                                    InetAddress.getLoopbackAddress(),
+                                    4711,
+                                    KafkaPrincipal.ANONYMOUS,
+                                    listener,
+                                    SecurityProtocol.PLAINTEXT,
+                                    software)),
                     reply);
         } catch (ApiException e) {
             reply.fail(e);

@@ -1,11 +1,13 @@
 package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.metadata.image.BrokerImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -31,6 +33,11 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest, D
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_QUORUM;
+    }
+
+    @Override
+    public AccessRule<DescribeQuorumRequest, DescribeQuorumResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

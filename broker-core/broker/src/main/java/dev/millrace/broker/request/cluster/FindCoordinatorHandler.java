@@ -2,11 +2,13 @@ package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.coordinator.CoordinatorRuntime;
 import dev.millrace.broker.coordinator.InternalTopics;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
 import java.util.OptionalInt;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
@@ -35,6 +37,11 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
     @Override
     public ApiKeys key() {
         return ApiKeys.FIND_COORDINATOR;
+    }
+
+    @Override
+    public AccessRule<FindCoordinatorRequest, FindCoordinatorResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.millrace.broker.request.cluster;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
@@ -38,6 +40,11 @@ final class RaftVoterApis {
         }
 
         @Override
+        public AccessRule<AddRaftVoterRequest, AddRaftVoterResponseData> rule() {
+            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        }
+
+        @Override
         public void handle(
                 ApiRequest<AddRaftVoterRequest> request, ResponseCallback<AddRaftVoterResponseData> callback) {
             AddRaftVoterRequestData wanted = request.body().data();
@@ -60,6 +67,11 @@ final class RaftVoterApis {
         @Override
         public ApiKeys key() {
             return ApiKeys.REMOVE_RAFT_VOTER;
+        }
+
+        @Override
+        public AccessRule<RemoveRaftVoterRequest, RemoveRaftVoterResponseData> rule() {
+            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
         }
 
         @Override

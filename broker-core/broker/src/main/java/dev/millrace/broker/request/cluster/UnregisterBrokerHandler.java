@@ -1,9 +1,11 @@
 package dev.millrace.broker.request.cluster;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
@@ -25,6 +27,11 @@ final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerReques
     @Override
     public ApiKeys key() {
         return ApiKeys.UNREGISTER_BROKER;
+    }
+
+    @Override
+    public AccessRule<UnregisterBrokerRequest, UnregisterBrokerResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.metadata.command.UpdateFeatures;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -8,6 +9,7 @@ import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -32,6 +34,11 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequest, U
     @Override
     public ApiKeys key() {
         return ApiKeys.UPDATE_FEATURES;
+    }
+
+    @Override
+    public AccessRule<UpdateFeaturesRequest, UpdateFeaturesResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.config;
 
 import dev.millrace.broker.metadata.command.AlterConfigs;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -8,6 +9,7 @@ import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
@@ -31,6 +33,11 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest, Alter
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_CONFIGS;
+    }
+
+    @Override
+    public AccessRule<AlterConfigsRequest, AlterConfigsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

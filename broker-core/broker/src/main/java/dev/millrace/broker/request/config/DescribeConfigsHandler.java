@@ -10,6 +10,7 @@ import dev.millrace.broker.metadata.config.ConfigValue.Synonym;
 import dev.millrace.broker.metadata.config.GroupConfigs;
 import dev.millrace.broker.metadata.config.TopicConfigs;
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
@@ -62,6 +64,11 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_CONFIGS;
+    }
+
+    @Override
+    public AccessRule<DescribeConfigsRequest, DescribeConfigsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.millrace.broker.request.config;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -37,6 +39,11 @@ final class ListConfigResourcesHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_CONFIG_RESOURCES;
+    }
+
+    @Override
+    public AccessRule<ListConfigResourcesRequest, ListConfigResourcesResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

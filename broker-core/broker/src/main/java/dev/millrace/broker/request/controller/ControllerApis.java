@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.controller;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.UnknownServerException;
@@ -108,6 +110,11 @@ public final class ControllerApis {
     }
 
     private record Handler(ApiKeys key, ControllerApis apis) implements ApiHandler<AbstractRequest, ApiMessage> {
+        @Override
+        public AccessRule<AbstractRequest, ApiMessage> rule() {
+            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        }
+
         @Override
         public void handle(ApiRequest<AbstractRequest> request, ResponseCallback<ApiMessage> callback) {
             ControllerContext services = apis.context;

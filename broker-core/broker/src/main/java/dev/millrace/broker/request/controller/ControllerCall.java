@@ -51,7 +51,7 @@ final class ControllerCall {
                 >= STRICT_QUOTA_VERSIONS.getOrDefault(request.header().apiKey(), 0);
         throttleTimeMs = services.quotas()
                 .mutate(
-                        request.peer().principal(),
+                        request.peer().user(),
                         request.clientId(),
                         partitions,
                         strict,

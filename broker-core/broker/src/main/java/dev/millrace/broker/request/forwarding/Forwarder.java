@@ -3,13 +3,12 @@ package dev.millrace.broker.request.forwarding;
 import dev.millrace.broker.metadata.ImagePublisher;
 import dev.millrace.broker.peer.ControllerChannel;
 import dev.millrace.broker.peer.QuorumQuery;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import dev.millrace.broker.wire.AddressBytes;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,7 +20,6 @@ import org.apache.kafka.common.requests.EnvelopeResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
-import org.apache.kafka.common.utils.SecurityUtils;
 
 /** Sends requests to the active controller in an envelope (KIP-590). Any thread. */
 public final class Forwarder {
@@ -62,14 +60,18 @@ public final class Forwarder {
 
     private record Handler(ApiKeys key, Forwarder forwarder) implements ApiHandler<AbstractRequest, ApiMessage> {
         @Override
+        public AccessRule<AbstractRequest, ApiMessage> rule() {
+            return AccessRule.byController();
+        }
+
+        @Override
         public void handle(ApiRequest<AbstractRequest> request, ResponseCallback<ApiMessage> callback) {
-            byte[] address =
-                    Objects.requireNonNullElse(AddressBytes.of(request.peer().address()), LOOPBACK);
+
             forwarder.send(
                     request.header(),
                     request.body(),
-                    SecurityUtils.parseKafkaPrincipal(request.peer().principal()),
-                    address,
+                    request.principal(),
+                    request.clientAddress().getAddress(),
                     new MappedCallback<>(callback, AbstractResponse::data));
         }
     }

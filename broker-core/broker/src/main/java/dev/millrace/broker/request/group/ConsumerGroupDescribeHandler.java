@@ -1,20 +1,23 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.consumer.DescribeConsumerGroups;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.AuthorizedOperations;
 import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles ConsumerGroupDescribe (key 69), for groups of the consumer protocol. */
 final class ConsumerGroupDescribeHandler
@@ -29,6 +32,11 @@ final class ConsumerGroupDescribeHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_DESCRIBE;
+    }
+
+    @Override
+    public AccessRule<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -67,7 +75,7 @@ final class ConsumerGroupDescribeHandler
         if (withOperations) {
             for (DescribedGroup group : response.groups()) {
                 if (group.errorCode() == Errors.NONE.code()) {
-                    group.setAuthorizedOperations(AuthorizedOperations.GROUP);
+                    group.setAuthorizedOperations(Rights.ALL.operations(ResourceType.GROUP, ""));
                 }
             }
         }

@@ -1,9 +1,11 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.consumer.ConsumerGroupHeartbeat;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -22,6 +24,11 @@ final class ConsumerGroupHeartbeatHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.shard.DeleteGroups;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.ResponseCollector;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
@@ -29,6 +31,11 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest, Delet
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_GROUPS;
+    }
+
+    @Override
+    public AccessRule<DeleteGroupsRequest, DeleteGroupsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

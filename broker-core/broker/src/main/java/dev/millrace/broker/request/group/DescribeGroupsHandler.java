@@ -1,19 +1,22 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.DescribeGroups;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.AuthorizedOperations;
 import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DescribeGroups (key 15), for groups of the classic protocol. */
 final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponseData> {
@@ -27,6 +30,11 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, D
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_GROUPS;
+    }
+
+    @Override
+    public AccessRule<DescribeGroupsRequest, DescribeGroupsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -54,7 +62,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, D
         if (withOperations) {
             for (DescribedGroup group : all) {
                 if (group.errorCode() == Errors.NONE.code()) {
-                    group.setAuthorizedOperations(AuthorizedOperations.GROUP);
+                    group.setAuthorizedOperations(Rights.ALL.operations(ResourceType.GROUP, ""));
                 }
             }
         }

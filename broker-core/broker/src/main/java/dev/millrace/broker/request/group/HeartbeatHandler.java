@@ -1,9 +1,11 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.Heartbeat;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -22,6 +24,11 @@ final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatRe
     @Override
     public ApiKeys key() {
         return ApiKeys.HEARTBEAT;
+    }
+
+    @Override
+    public AccessRule<HeartbeatRequest, HeartbeatResponseData> rule() {
+        return AccessRule.group(AclOperation.READ, body -> body.data().groupId());
     }
 
     @Override

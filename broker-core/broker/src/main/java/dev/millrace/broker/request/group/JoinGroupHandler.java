@@ -1,10 +1,12 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.JoinGroup;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,6 +25,11 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupRe
     @Override
     public ApiKeys key() {
         return ApiKeys.JOIN_GROUP;
+    }
+
+    @Override
+    public AccessRule<JoinGroupRequest, JoinGroupResponseData> rule() {
+        return AccessRule.group(AclOperation.READ, body -> body.data().groupId());
     }
 
     @Override

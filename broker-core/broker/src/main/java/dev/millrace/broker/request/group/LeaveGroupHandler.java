@@ -1,10 +1,12 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.LeaveGroup;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,6 +25,11 @@ final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, LeaveGrou
     @Override
     public ApiKeys key() {
         return ApiKeys.LEAVE_GROUP;
+    }
+
+    @Override
+    public AccessRule<LeaveGroupRequest, LeaveGroupResponseData> rule() {
+        return AccessRule.group(AclOperation.READ, body -> body.data().groupId());
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.shard.ListGroups;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -24,6 +26,11 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequest, ListGroup
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_GROUPS;
+    }
+
+    @Override
+    public AccessRule<ListGroupsRequest, ListGroupsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

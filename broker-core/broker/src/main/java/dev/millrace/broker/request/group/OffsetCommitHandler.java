@@ -2,12 +2,14 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.CommitOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -29,6 +31,11 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, Offse
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_COMMIT;
+    }
+
+    @Override
+    public AccessRule<OffsetCommitRequest, OffsetCommitResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -2,11 +2,13 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.DeleteOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
@@ -29,6 +31,11 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, Offse
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_DELETE;
+    }
+
+    @Override
+    public AccessRule<OffsetDeleteRequest, OffsetDeleteResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

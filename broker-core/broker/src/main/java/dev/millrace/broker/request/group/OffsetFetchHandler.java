@@ -2,6 +2,7 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.FetchOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
@@ -9,6 +10,7 @@ import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -36,6 +38,11 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_FETCH;
+    }
+
+    @Override
+    public AccessRule<OffsetFetchRequest, OffsetFetchResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

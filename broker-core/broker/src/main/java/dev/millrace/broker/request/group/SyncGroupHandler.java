@@ -1,9 +1,11 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.SyncGroup;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -24,6 +26,11 @@ final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, SyncGroupRe
     }
 
     /** From version 5 on the protocol type and name are mandatory (KIP-559). */
+    @Override
+    public AccessRule<SyncGroupRequest, SyncGroupResponseData> rule() {
+        return AccessRule.group(AclOperation.READ, body -> body.data().groupId());
+    }
+
     @Override
     public void handle(ApiRequest<SyncGroupRequest> request, ResponseCallback<SyncGroupResponseData> callback) {
         if (!request.body().areMandatoryProtocolTypeAndNamePresent()) {

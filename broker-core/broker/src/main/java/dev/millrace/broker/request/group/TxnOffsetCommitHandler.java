@@ -2,6 +2,7 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.CommitTransactionalOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
@@ -39,6 +41,11 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest,
     @Override
     public ApiKeys key() {
         return ApiKeys.TXN_OFFSET_COMMIT;
+    }
+
+    @Override
+    public AccessRule<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

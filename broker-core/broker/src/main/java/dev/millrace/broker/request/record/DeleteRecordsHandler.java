@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
@@ -36,6 +38,11 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_RECORDS;
+    }
+
+    @Override
+    public AccessRule<DeleteRecordsRequest, DeleteRecordsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

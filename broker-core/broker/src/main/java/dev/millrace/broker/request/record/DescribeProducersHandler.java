@@ -2,6 +2,7 @@ package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.log.producer.ProducerStatus;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -9,6 +10,7 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
@@ -35,6 +37,11 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_PRODUCERS;
+    }
+
+    @Override
+    public AccessRule<DescribeProducersRequest, DescribeProducersResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

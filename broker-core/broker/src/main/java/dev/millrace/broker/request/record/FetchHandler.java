@@ -9,6 +9,7 @@ import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.PendingFetch;
 import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
@@ -50,6 +52,11 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
     @Override
     public ApiKeys key() {
         return ApiKeys.FETCH;
+    }
+
+    @Override
+    public AccessRule<FetchRequest, FetchResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -94,7 +101,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                 return context.fetchBytesMax();
             }
             double quota = context.quotas()
-                    .amountMax(ClientQuotas.Kind.FETCHED_BYTES, request.peer().principal(), request.clientId());
+                    .amountMax(ClientQuotas.Kind.FETCHED_BYTES, request.peer().user(), request.clientId());
             return (int) Math.min(context.fetchBytesMax(), Math.max(1, quota));
         }
 
@@ -142,7 +149,7 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
             return context.quotas()
                     .tryUse(
                             ClientQuotas.Kind.FETCHED_BYTES,
-                            request.peer().principal(),
+                            request.peer().user(),
                             request.clientId(),
                             (double) attempt.bytes,
                             context.nowMs().getAsLong());

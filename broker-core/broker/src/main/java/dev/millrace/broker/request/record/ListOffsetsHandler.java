@@ -2,6 +2,7 @@ package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.log.TimestampOffset;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
@@ -47,6 +49,11 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOff
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_OFFSETS;
+    }
+
+    @Override
+    public AccessRule<ListOffsetsRequest, ListOffsetsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
@@ -77,6 +79,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
     @Override
     public ApiKeys key() {
         return ApiKeys.PRODUCE;
+    }
+
+    @Override
+    public AccessRule<ProduceRequest, ProduceResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -273,7 +280,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
             return context.quotas()
                     .use(
                             ClientQuotas.Kind.PRODUCED_BYTES,
-                            request.peer().principal(),
+                            request.peer().user(),
                             request.clientId(),
                             (double) bytes,
                             context.nowMs().getAsLong());

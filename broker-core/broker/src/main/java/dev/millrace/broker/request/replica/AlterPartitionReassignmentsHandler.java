@@ -3,12 +3,14 @@ package dev.millrace.broker.request.replica;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.HashSet;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -40,6 +42,11 @@ final class AlterPartitionReassignmentsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_PARTITION_REASSIGNMENTS;
+    }
+
+    @Override
+    public AccessRule<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.millrace.broker.request.replica;
 
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -41,6 +43,11 @@ final class AlterReplicaLogDirsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_REPLICA_LOG_DIRS;
+    }
+
+    @Override
+    public AccessRule<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.millrace.broker.request.replica;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.partition.LogDirMoves;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopicCollection;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
@@ -38,6 +40,11 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest,
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_LOG_DIRS;
+    }
+
+    @Override
+    public AccessRule<DescribeLogDirsRequest, DescribeLogDirsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.millrace.broker.request.replica;
 
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
@@ -29,6 +31,11 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, Elect
     @Override
     public ApiKeys key() {
         return ApiKeys.ELECT_LEADERS;
+    }
+
+    @Override
+    public AccessRule<ElectLeadersRequest, ElectLeadersResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

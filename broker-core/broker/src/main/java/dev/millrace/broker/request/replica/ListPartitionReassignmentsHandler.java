@@ -1,8 +1,10 @@
 package dev.millrace.broker.request.replica;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
@@ -14,6 +16,11 @@ final class ListPartitionReassignmentsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_PARTITION_REASSIGNMENTS;
+    }
+
+    @Override
+    public AccessRule<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

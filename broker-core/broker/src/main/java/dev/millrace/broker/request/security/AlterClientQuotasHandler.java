@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.security;
 
 import dev.millrace.broker.metadata.command.AlterClientQuotas;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData.EntityData;
@@ -31,6 +33,11 @@ final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequ
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_CLIENT_QUOTAS;
+    }
+
+    @Override
+    public AccessRule<AlterClientQuotasRequest, AlterClientQuotasResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

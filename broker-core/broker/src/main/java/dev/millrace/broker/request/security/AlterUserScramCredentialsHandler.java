@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.security;
 
 import dev.millrace.broker.metadata.command.AlterScramCredentials;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnacceptableCredentialException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
@@ -45,6 +47,11 @@ final class AlterUserScramCredentialsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_USER_SCRAM_CREDENTIALS;
+    }
+
+    @Override
+    public AccessRule<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

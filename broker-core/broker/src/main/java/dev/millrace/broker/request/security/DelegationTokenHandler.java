@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.security;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -49,10 +50,8 @@ final class DelegationTokenHandler implements ApiHandler<AbstractRequest, ApiMes
     }
 
     private static ApiMessage refusedToCreate(ApiRequest<?> request) {
-        ApiRequest.Peer peer = request.peer();
-        int colon = peer.principal().indexOf(':');
-        String type = peer.principal().substring(0, colon);
-        String name = peer.principal().substring(colon + 1);
+        String type = request.principal().getPrincipalType();
+        String name = request.principal().getName();
         CreateDelegationTokenResponseData answer = new CreateDelegationTokenResponseData()
                 .setErrorCode(ERROR)
                 .setPrincipalType(type)
@@ -69,6 +68,11 @@ final class DelegationTokenHandler implements ApiHandler<AbstractRequest, ApiMes
     @Override
     public ApiKeys key() {
         return key;
+    }
+
+    @Override
+    public AccessRule<AbstractRequest, ApiMessage> rule() {
+        return AccessRule.open();
     }
 
     @Override

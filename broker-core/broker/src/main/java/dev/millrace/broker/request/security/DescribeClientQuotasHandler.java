@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.security;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData.ComponentData;
@@ -37,6 +39,11 @@ final class DescribeClientQuotasHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_CLIENT_QUOTAS;
+    }
+
+    @Override
+    public AccessRule<DescribeClientQuotasRequest, DescribeClientQuotasResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

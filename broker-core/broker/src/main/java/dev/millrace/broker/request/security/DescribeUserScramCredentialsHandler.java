@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.security;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.CredentialInfo;
@@ -31,6 +33,11 @@ final class DescribeUserScramCredentialsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS;
+    }
+
+    @Override
+    public AccessRule<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

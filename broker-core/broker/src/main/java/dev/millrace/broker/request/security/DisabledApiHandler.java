@@ -1,9 +1,11 @@
 package dev.millrace.broker.request.security;
 
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,6 +42,11 @@ final class DisabledApiHandler implements ApiHandler<AbstractRequest, ApiMessage
     @Override
     public ApiKeys key() {
         return key;
+    }
+
+    @Override
+    public AccessRule<AbstractRequest, ApiMessage> rule() {
+        return AccessRule.cluster(AclOperation.ALTER);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.telemetry;
 
 import dev.millrace.broker.log.batch.SnappyChunks;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -178,6 +179,11 @@ public final class TelemetryApis {
         }
 
         @Override
+        public AccessRule<GetTelemetrySubscriptionsRequest, GetTelemetrySubscriptionsResponseData> rule() {
+            return AccessRule.open();
+        }
+
+        @Override
         public void handle(
                 ApiRequest<GetTelemetrySubscriptionsRequest> request,
                 ResponseCallback<GetTelemetrySubscriptionsResponseData> callback) {
@@ -200,6 +206,11 @@ public final class TelemetryApis {
         @Override
         public boolean isAdvertised() {
             return !telemetry.receivers.isEmpty();
+        }
+
+        @Override
+        public AccessRule<PushTelemetryRequest, PushTelemetryResponseData> rule() {
+            return AccessRule.open();
         }
 
         @Override

@@ -124,7 +124,7 @@ final class TelemetryClients {
         }
         attributes.put("client_software_name", peer.software().name());
         attributes.put("client_software_version", peer.software().version());
-        attributes.put("client_source_address", peer.address());
+        attributes.put("client_source_address", peer.address().getHostAddress());
         attributes.put("client_source_port", Integer.toString(peer.port()));
         return Map.copyOf(attributes);
     }

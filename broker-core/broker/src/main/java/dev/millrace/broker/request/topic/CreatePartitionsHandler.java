@@ -2,6 +2,7 @@ package dev.millrace.broker.request.topic;
 
 import dev.millrace.broker.metadata.command.CreatePartitions;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -9,6 +10,7 @@ import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
@@ -33,6 +35,11 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_PARTITIONS;
+    }
+
+    @Override
+    public AccessRule<CreatePartitionsRequest, CreatePartitionsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.metadata.config.ConfigValue;
 import dev.millrace.broker.metadata.config.TopicConfigs;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
@@ -41,6 +43,11 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, Creat
     @Override
     public ApiKeys key() {
         return ApiKeys.CREATE_TOPICS;
+    }
+
+    @Override
+    public AccessRule<CreateTopicsRequest, CreateTopicsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

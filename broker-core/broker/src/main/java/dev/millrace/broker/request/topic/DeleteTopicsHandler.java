@@ -2,6 +2,7 @@ package dev.millrace.broker.request.topic;
 
 import dev.millrace.broker.metadata.command.DeleteTopics;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
@@ -10,6 +11,7 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -35,6 +37,11 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest, Delet
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_TOPICS;
+    }
+
+    @Override
+    public AccessRule<DeleteTopicsRequest, DeleteTopicsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

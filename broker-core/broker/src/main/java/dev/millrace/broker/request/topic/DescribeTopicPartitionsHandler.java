@@ -3,12 +3,14 @@ package dev.millrace.broker.request.topic;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.AuthorizedOperations;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.TreeSet;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
@@ -19,6 +21,7 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles DescribeTopicPartitions (key 75, KIP-966): describes topics in alphabetical order, with a limited number of
@@ -39,6 +42,11 @@ final class DescribeTopicPartitionsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_TOPIC_PARTITIONS;
+    }
+
+    @Override
+    public AccessRule<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -102,7 +110,7 @@ final class DescribeTopicPartitionsHandler
     private static DescribeTopicPartitionsResponseTopic unknown(String name) {
         DescribeTopicPartitionsResponseTopic topic = new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
-                .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                .setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
         try {
             Topic.validate(name);
             return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
@@ -117,7 +125,7 @@ final class DescribeTopicPartitionsHandler
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setIsInternal(topic.isInternal())
-                .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+                .setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
         for (PartitionImage known : topic.partitions().subList(Math.min(first, last), last)) {
             PartitionImage partition = context.visible(topic, known);
             // The last in-sync replicas can lead again without data loss (KIP-966).

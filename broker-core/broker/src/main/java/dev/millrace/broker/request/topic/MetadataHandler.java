@@ -4,11 +4,12 @@ import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.AuthorizedOperations;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles Metadata (key 3): returns the brokers, and the partitions with their leaders. Creates missing topics if both
@@ -46,6 +49,11 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
     @Override
     public ApiKeys key() {
         return ApiKeys.METADATA;
+    }
+
+    @Override
+    public AccessRule<MetadataRequest, MetadataResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override
@@ -113,7 +121,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         MetadataResponseData response =
                 new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(context.nodeId());
         if (request.body().data().includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(AuthorizedOperations.CLUSTER);
+            response.setClusterAuthorizedOperations(Rights.ALL.operations(ResourceType.CLUSTER, ""));
         }
         for (BrokerImage broker : image.brokers()) {
             BrokerImage.Endpoint endpoint = broker.endpoint(listener);
@@ -168,7 +176,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
                 .setTopicId(topic.id())
                 .setIsInternal(topic.isInternal());
         if (withOperations) {
-            answer.setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
+            answer.setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
         }
         for (PartitionImage known : topic.partitions()) {
             PartitionImage partition = context.visible(topic, known);

@@ -4,6 +4,7 @@ import dev.millrace.broker.coordinator.CoordinatorRuntime;
 import dev.millrace.broker.coordinator.transaction.AddPartitions;
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
 import dev.millrace.broker.coordinator.transaction.TransactionVersions;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
@@ -11,6 +12,7 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -34,6 +36,11 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest,
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_OFFSETS_TO_TXN;
+    }
+
+    @Override
+    public AccessRule<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

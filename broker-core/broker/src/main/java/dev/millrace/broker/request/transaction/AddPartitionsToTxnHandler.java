@@ -4,6 +4,7 @@ import dev.millrace.broker.coordinator.transaction.AddPartitions;
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
 import dev.millrace.broker.coordinator.transaction.TransactionVersions;
 import dev.millrace.broker.coordinator.transaction.VerifyPartitions;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
@@ -47,6 +49,11 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_PARTITIONS_TO_TXN;
+    }
+
+    @Override
+    public AccessRule<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.millrace.broker.request.transaction;
 
 import dev.millrace.broker.coordinator.transaction.DescribeTransaction;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,6 +27,11 @@ final class DescribeTransactionsHandler
     @Override
     public ApiKeys key() {
         return ApiKeys.DESCRIBE_TRANSACTIONS;
+    }
+
+    @Override
+    public AccessRule<DescribeTransactionsRequest, DescribeTransactionsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

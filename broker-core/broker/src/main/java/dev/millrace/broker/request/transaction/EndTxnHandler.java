@@ -3,10 +3,12 @@ package dev.millrace.broker.request.transaction;
 import dev.millrace.broker.coordinator.transaction.EndTransaction;
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
 import dev.millrace.broker.coordinator.transaction.TransactionVersions;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -29,6 +31,12 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequest, EndTxnResponseDat
     @Override
     public ApiKeys key() {
         return ApiKeys.END_TXN;
+    }
+
+    @Override
+    public AccessRule<EndTxnRequest, EndTxnResponseData> rule() {
+        return AccessRule.transactionalId(
+                AclOperation.WRITE, body -> body.data().transactionalId());
     }
 
     @Override

@@ -5,10 +5,12 @@ import static dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch.NO_
 
 import dev.millrace.broker.coordinator.transaction.InitProducerId;
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -30,6 +32,11 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest, I
     @Override
     public ApiKeys key() {
         return ApiKeys.INIT_PRODUCER_ID;
+    }
+
+    @Override
+    public AccessRule<InitProducerIdRequest, InitProducerIdResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

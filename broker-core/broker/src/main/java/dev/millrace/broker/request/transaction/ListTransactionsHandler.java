@@ -4,6 +4,7 @@ import com.google.re2j.PatternSyntaxException;
 import dev.millrace.broker.coordinator.transaction.ListTransactions;
 import dev.millrace.broker.coordinator.transaction.TransactionStatus;
 import dev.millrace.broker.regex.ClientRegex;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
@@ -34,6 +36,11 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_TRANSACTIONS;
+    }
+
+    @Override
+    public AccessRule<ListTransactionsRequest, ListTransactionsResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
     }
 
     @Override

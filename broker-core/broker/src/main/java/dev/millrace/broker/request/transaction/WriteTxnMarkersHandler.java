@@ -2,6 +2,7 @@ package dev.millrace.broker.request.transaction;
 
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
 import dev.millrace.broker.coordinator.transaction.TransactionMarker;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.ResponseCollector;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,6 +38,11 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
 
     /** The result for one partition. */
     private record Written(long producerId, TopicPartition partition, Errors outcome) {}
+
+    @Override
+    public AccessRule<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> rule() {
+        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+    }
 
     @Override
     public void handle(

@@ -11,6 +11,7 @@ import dev.millrace.broker.wire.ResponseFrame;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** A bound port. It decodes requests and encodes responses with the real codecs. Requests wait until it has handlers. */
 public final class VirtualListener {
@@ -34,8 +37,14 @@ public final class VirtualListener {
     VirtualListener(VirtualProcess process, String name) {
         this.process = process;
         this.loop = process.newLoop();
-        this.peer =
-                new ApiRequest.Peer("simulated", "/127.0.0.1", 1, "User:ANONYMOUS", name, ApiRequest.Software.UNKNOWN);
+        this.peer = new ApiRequest.Peer(
+                "simulated",
+                InetAddress.getLoopbackAddress(),
+                1,
+                KafkaPrincipal.ANONYMOUS,
+                name,
+                SecurityProtocol.PLAINTEXT,
+                ApiRequest.Software.UNKNOWN);
     }
 
     public void serve(ApiHandlers table) {

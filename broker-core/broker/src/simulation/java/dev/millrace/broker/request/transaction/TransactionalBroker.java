@@ -40,6 +40,7 @@ import dev.millrace.broker.simulation.SimulatedDisk;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,8 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** The parts of a broker that handle transactions, on one loop in virtual time with an in-memory disk. */
 final class TransactionalBroker {
@@ -191,10 +194,11 @@ final class TransactionalBroker {
                             wired.body(),
                             new ApiRequest.Peer(
                                     "1",
-                                    "/127.0.0.1",
+                                    InetAddress.getLoopbackAddress(),
                                     4711,
-                                    "User:ANONYMOUS",
+                                    KafkaPrincipal.ANONYMOUS,
                                     "PLAINTEXT",
+                                    SecurityProtocol.PLAINTEXT,
                                     ApiRequest.Software.UNKNOWN)),
                     mapped);
         } catch (ApiException e) {

@@ -2,7 +2,7 @@ package dev.millrace.broker.request.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.request.AuthorizedOperations;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.request.group.TestGroupCoordinator.Reply;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +58,7 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -576,7 +577,8 @@ final class GroupApisTest {
             assertThat(answer.groups())
                     .extracting(DescribedGroup::errorCode)
                     .containsExactly(Errors.NONE.code(), Errors.NOT_COORDINATOR.code(), Errors.NONE.code());
-            assertThat(answer.groups().get(0).authorizedOperations()).isEqualTo(AuthorizedOperations.GROUP);
+            assertThat(answer.groups().get(0).authorizedOperations())
+                    .isEqualTo(Rights.ALL.operations(ResourceType.GROUP, ""));
         }
 
         @Test

@@ -23,6 +23,7 @@ import dev.millrace.broker.simulation.ManualLoop;
 import dev.millrace.broker.simulation.SimulatedShardPartition;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.statemachine.ShardRecord;
+import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -33,6 +34,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
  * Runs the group request handlers with a coordinator of three shards, in virtual time. Every response is serialized in
@@ -158,7 +161,13 @@ final class TestGroupCoordinator {
                 .orElseThrow();
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "client", 1);
         ApiRequest.Peer peer = new ApiRequest.Peer(
-                "1", "/127.0.0.1", 4711, "User:ANONYMOUS", "PLAINTEXT", ApiRequest.Software.UNKNOWN);
+                "1",
+                InetAddress.getLoopbackAddress(),
+                4711,
+                KafkaPrincipal.ANONYMOUS,
+                "PLAINTEXT",
+                SecurityProtocol.PLAINTEXT,
+                ApiRequest.Software.UNKNOWN);
         try {
             handler.handle(new ApiRequest<>(header, request, peer), reply);
         } catch (ApiException refusal) {
