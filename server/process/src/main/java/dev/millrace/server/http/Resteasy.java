@@ -1,5 +1,6 @@
 package dev.millrace.server.http;
 
+import dev.millrace.connect.access.Caller;
 import io.undertow.server.HttpHandler;
 import io.undertow.servlet.Servlets;
 import io.undertow.servlet.api.DeploymentInfo;
@@ -32,6 +33,7 @@ final class Resteasy {
         deployment.setProviders(resources.stream()
                 .filter(resource -> !served.contains(resource))
                 .toList());
+        deployment.getDefaultContextObjects().put(Caller.class, Caller.ANYONE);
         DeploymentInfo info = Servlets.deployment()
                 .setClassLoader(Resteasy.class.getClassLoader())
                 .setContextPath("/")
