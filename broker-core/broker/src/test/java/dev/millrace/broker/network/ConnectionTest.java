@@ -1,10 +1,10 @@
 package dev.millrace.broker.network;
 
-import dev.millrace.broker.request.AccessRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.log.segment.FakeSlice;
 import dev.millrace.broker.quota.ClientQuotas;
+import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
@@ -127,12 +127,12 @@ class ConnectionTest {
         }
 
         @Override
-public AccessRule<Q, R> rule() {
-return AccessRule.open();
-}
+        public AccessRule<Q, R> rule() {
+            return AccessRule.open();
+        }
 
-@Override
-public ApiKeys key() {
+        @Override
+        public ApiKeys key() {
             return key;
         }
 
