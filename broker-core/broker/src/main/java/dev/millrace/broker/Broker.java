@@ -14,7 +14,9 @@ import dev.millrace.broker.metadata.quorum.MetadataDirectory;
 import dev.millrace.broker.metadata.quorum.SingleNodeMetadataLog;
 import dev.millrace.broker.metrics.MetricSink;
 import dev.millrace.broker.metrics.Totals;
+import dev.millrace.broker.network.ListenerSettings;
 import dev.millrace.broker.network.NetworkServer;
+import dev.millrace.broker.network.PeerClient;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.statemachine.Loop;
@@ -38,6 +40,7 @@ import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,6 +118,7 @@ public final class Broker implements AutoCloseable {
                 ? BrokerConfig.parseForCluster(config.configured())
                 : config;
         effective.notices().forEach(LOG::warn);
+        effective.security().exposure().ifPresent(LOG::warn);
         return new Broker(effective, ProcessHalt.ofThisProcess());
     }
 
@@ -165,7 +169,7 @@ public final class Broker implements AutoCloseable {
 
     private Supplier<ClusterImage> startInCluster() throws IOException {
         QuorumEntry entry =
-                new QuorumEntry(config, environment, register(network.newClient("millrace-node-" + config.nodeId())));
+                new QuorumEntry(config, environment, newClient(config.security().ofControllers()));
         List<Endpoint> controllerEndpoints = openControllerListeners(entry);
         QuorumDiscovery.Outcome found = await(entry.discover(directories.clusterId()));
         String clusterId = directories.claim(found.clusterId(), config.nodeId());
@@ -190,6 +194,10 @@ public final class Broker implements AutoCloseable {
         return node.images::image;
     }
 
+    private PeerClient newClient(@Nullable ListenerSettings security) {
+        return register(network.newClient("millrace-node-" + config.nodeId(), security));
+    }
+
     private List<Endpoint> openControllerListeners(QuorumEntry entry) {
         Listeners listeners = config.controllerListeners();
         if (listeners == null) {
@@ -206,7 +214,8 @@ public final class Broker implements AutoCloseable {
     }
 
     private CompletableFuture<Void> startBrokerRole(QuorumNode node) {
-        ClusterBroker broker = new ClusterBroker(node);
+        ClusterBroker broker =
+                new ClusterBroker(node, newClient(config.security().ofBrokers()));
         prepare(broker.services);
         ApiHandlers table = broker.handlers(quotas, reporters);
         onClose(broker::close);

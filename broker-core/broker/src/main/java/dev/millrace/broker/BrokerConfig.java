@@ -69,6 +69,7 @@ public final class BrokerConfig {
     private final @Nullable Listeners controllerListeners;
     private final List<Path> logDirs;
     private final Listeners listeners;
+    private final NodeSecurity security;
     private final NetworkConfig network;
     private final Path metadataLogDir;
     private final ControllerSettings controllerSettings;
@@ -107,7 +108,8 @@ public final class BrokerConfig {
             throw new ConfigException("inter.broker.listener.name is not set, and listeners has no "
                     + cluster.interBrokerListener() + ": name the listener for other brokers");
         }
-        this.network = network(settings, listeners, settings.intOf("num.network.threads"));
+        this.security = new NodeSecurity(settings, cluster, listeners, controllerListeners);
+        this.network = network(settings, listeners, security, settings.intOf("num.network.threads"));
         this.metadataLogDir = metadataLogDir(settings, logDirs);
         CordonedLogDirs cordoned = cordonedLogDirs(settings, logDirs);
         this.controllerSettings = controller(settings, cordoned);
@@ -127,7 +129,7 @@ public final class BrokerConfig {
         this.quotaWindowSeconds = settings.intOf("quota.window.size.seconds");
         this.rack = (String) settings.optional("broker.rack");
         this.metricsReporters = settings.listOf(MetricsReporters.SETTING);
-        this.notices = notices(settings);
+        this.notices = notices(settings, security);
     }
 
     /**
@@ -170,7 +172,7 @@ public final class BrokerConfig {
 
     /** Returns the settings of the controller's own server, which keeps busy clients from delaying elections and heartbeats. */
     NetworkConfig controllerNetwork() {
-        return network(settings, Objects.requireNonNull(controllerListeners), 1);
+        return network(settings, Objects.requireNonNull(controllerListeners), security, 1);
     }
 
     /** Returns warnings for the operator, one line each, such as Kafka settings that have no effect here. */
@@ -206,6 +208,10 @@ public final class BrokerConfig {
 
     Listeners listeners() {
         return listeners;
+    }
+
+    NodeSecurity security() {
+        return security;
     }
 
     NetworkConfig network() {
@@ -419,7 +425,7 @@ public final class BrokerConfig {
                         settings.intOf("log.cleaner.io.buffer.size") / sharing / CLEANER_BUFFERS));
     }
 
-    private static NetworkConfig network(Settings settings, Listeners listeners, int threads) {
+    private static NetworkConfig network(Settings settings, Listeners listeners, NodeSecurity security, int threads) {
         int requestBytesMax = settings.intOf("socket.request.max.bytes");
         long queuedBytesMax = settings.longOf("queued.max.request.bytes");
         if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {
@@ -441,7 +447,8 @@ public final class BrokerConfig {
                 settings.intOf("socket.send.buffer.bytes"),
                 settings.intOf("socket.receive.buffer.bytes"),
                 settings.intOf("socket.listen.backlog.size"),
-                ConnectionSettings.of(settings, listeners));
+                ConnectionSettings.of(settings, listeners),
+                security.secured());
     }
 
     private static TransactionConfig transactions(Settings settings) {
@@ -463,9 +470,10 @@ public final class BrokerConfig {
                 ConsumerGroupSettings.of(settings));
     }
 
-    private static List<String> notices(Settings settings) {
-        List<String> notices = new ArrayList<>();
+    private static List<String> notices(Settings settings, NodeSecurity security) {
+        List<String> notices = new ArrayList<>(security.notices());
         Set<String> unused = new TreeSet<>(settings.unused());
+        unused.removeIf(security::isUsed);
         // Topic defaults are read when a topic needs them.
         KnownConfigs.topic().values().forEach(key -> unused.removeAll(key.synonyms()));
         if (MetricsReporters.loadable(settings.listOf(MetricsReporters.SETTING)).isEmpty()) {

@@ -7,6 +7,7 @@ import dev.millrace.broker.partition.Incarnations;
 import dev.millrace.broker.peer.BrokerChannel;
 import dev.millrace.broker.peer.BrokerSession;
 import dev.millrace.broker.peer.ControllerChannel;
+import dev.millrace.broker.peer.PeerNetwork;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.replication.Replication;
 import dev.millrace.broker.request.ApiHandler;
@@ -29,15 +30,18 @@ final class ClusterBroker {
     private final Replication replication;
     private final BrokerLifecycle lifecycle;
 
-    /** Call before the node starts. Blocks on the disks. */
-    ClusterBroker(QuorumNode node) {
+    /**
+     * Call before the node starts. Blocks on the disks.
+     *
+     * @param network reaches the other brokers
+     */
+    ClusterBroker(QuorumNode node, PeerNetwork network) {
         this.node = node;
         this.environment = node.entry.environment;
         this.loop = environment.metadataLoop();
         ClusterSettings settings = node.entry.settings;
         ControllerChannel controller = node.membership.controller();
-        BrokerChannel brokers =
-                new BrokerChannel(node.entry.network, node.images::image, settings.interBrokerListener());
+        BrokerChannel brokers = new BrokerChannel(network, node.images::image, settings.interBrokerListener());
         session = new BrokerSession(loop::nowMs, settings.sessionTimeoutMs());
         metadata = new QuorumMetadata(
                 node.images, controller, session, node.entry.config.controllerSettings(), node.raft::epoch);

@@ -69,7 +69,6 @@ record Listeners(
                 .filter(endpoint -> ofController.contains(endpoint.listener()) == controller)
                 .toList();
         requireReachable(advertised, bound);
-        requirePlaintext(bound);
         return new Listeners(bound, advertised, ofController, controller ? null : interBroker(settings, bound));
     }
 
@@ -120,7 +119,8 @@ record Listeners(
         }
     }
 
-    private static Map<String, SecurityProtocol> protocols(Settings settings, List<String> ofController) {
+    /** Returns the protocol of every listener name. */
+    static Map<String, SecurityProtocol> protocols(Settings settings, List<String> ofController) {
         Map<String, SecurityProtocol> protocols = new LinkedHashMap<>();
         String map = settings.textOf("listener.security.protocol.map");
         for (String entry : map.split(",")) {
@@ -206,14 +206,5 @@ record Listeners(
             throw new ConfigException("inter.broker.listener.name=" + name + ": listeners has no such listener");
         }
         return null;
-    }
-
-    private static void requirePlaintext(List<Endpoint> bound) {
-        for (Endpoint endpoint : bound) {
-            if (endpoint.securityProtocol() != SecurityProtocol.PLAINTEXT) {
-                throw new ConfigException("listeners: " + endpoint.listener() + " is " + endpoint.securityProtocol()
-                        + ", which is not supported yet; expected PLAINTEXT");
-            }
-        }
     }
 }

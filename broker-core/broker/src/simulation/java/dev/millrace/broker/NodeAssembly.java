@@ -90,7 +90,7 @@ public final class NodeAssembly {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
-        broker = new ClusterBroker(node);
+        broker = new ClusterBroker(node, entry.network);
         ApiHandlers handlers = broker.handlers(config.quotas(), new MetricsReporters(config));
         CompletableFuture<Void> active = broker.start(() -> listener.serve(handlers));
         return CompletableFuture.allOf(node.start(Policies.NONE), active);

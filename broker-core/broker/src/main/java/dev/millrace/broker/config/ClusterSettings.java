@@ -53,10 +53,6 @@ public record ClusterSettings(
             throw new ConfigException(
                     "process.roles=" + String.join(",", roles) + ": expected broker, controller or both");
         }
-        if (settings.optional("authorizer.class.name") instanceof String authorizer && !authorizer.isEmpty()) {
-            throw new ConfigException("authorizer.class.name=" + authorizer
-                    + ": this node would ignore the cluster's ACLs; keep such a cluster on Apache Kafka");
-        }
         if (settings.booleanOf("remote.log.storage.system.enable")) {
             throw new ConfigException(
                     "remote.log.storage.system.enable=true: this node can't read tiered records; keep such a cluster on Apache Kafka");

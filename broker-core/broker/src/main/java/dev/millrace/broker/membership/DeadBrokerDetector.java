@@ -11,7 +11,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
-import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,20 +68,18 @@ public final class DeadBrokerDetector {
     }
 
     private void probe(BrokerImage broker) {
-        // Other listeners may use a security protocol that this node does not speak.
         Node address =
                 context.image().get().address(broker.id(), context.settings().interBrokerListener());
         if (address == null) {
             return;
         }
         nextProbeAtMs.put(broker.id(), context.loop().nowMs() + TIMEOUT_MS);
-        network.send(
+        network.probe(
                 address,
-                new ApiVersionsRequest.Builder(),
                 TIMEOUT_MS,
                 ResponseCallback.on(
                         context.loop(),
-                        response -> {
+                        accepted -> {
                             reachedEpochs.put(broker.id(), broker.epoch());
                             nextProbeAtMs.remove(broker.id());
                         },

@@ -1,6 +1,7 @@
 package dev.millrace.broker.network;
 
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.Endpoint;
 
 /**
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Endpoint;
  * @param receiveBufferBytes socket.receive.buffer.bytes; -1 for the kernel's auto-tuning
  * @param backlog socket.listen.backlog.size
  * @param connections the connection limits from the configuration file
+ * @param secured the settings of each listener that has security, by name
  */
 public record NetworkConfig(
         List<Endpoint> listeners,
@@ -27,4 +29,5 @@ public record NetworkConfig(
         int sendBufferBytes,
         int receiveBufferBytes,
         int backlog,
-        ConnectionLimits connections) {}
+        ConnectionLimits connections,
+        Map<String, ListenerSettings> secured) {}

@@ -141,9 +141,13 @@ public final class NetworkServer implements AutoCloseable {
         return error;
     }
 
-    /** Creates a client for other nodes that shares this server's loops and buffers. Close it before the server. */
-    public PeerClient newClient(String clientId) {
-        return new PeerClient(clientId, loops, allocator, fatal);
+    /**
+     * Creates a client for one listener of other nodes. It shares this server's loops and buffers: close it before the server.
+     *
+     * @param security null if that listener has none
+     */
+    public PeerClient newClient(String clientId, @Nullable ListenerSettings security) {
+        return new PeerClient(clientId, security, loops, allocator, fatal);
     }
 
     /** Returns the number of open connections by listener. */

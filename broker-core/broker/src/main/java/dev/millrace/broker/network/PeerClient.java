@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -43,6 +44,10 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
     private record Destination(String host, int port, ApiKeys key) {}
 
     private final String clientId;
+
+    /** Null if the other nodes' listener has none. */
+    final @Nullable ListenerSettings security;
+
     private final FatalErrorHandler fatal;
     private final Bootstrap bootstrap;
     private final EventLoopGroup loops;
@@ -54,8 +59,14 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
 
     private volatile boolean closed;
 
-    PeerClient(String clientId, EventLoopGroup loops, ByteBufAllocator allocator, FatalErrorHandler fatal) {
+    PeerClient(
+            String clientId,
+            @Nullable ListenerSettings security,
+            EventLoopGroup loops,
+            ByteBufAllocator allocator,
+            FatalErrorHandler fatal) {
         this.clientId = clientId;
+        this.security = security;
         this.fatal = fatal;
         this.loops = loops;
         this.bootstrap = new Bootstrap()
@@ -81,6 +92,20 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
                 callback,
                 reply -> new Fetched((FetchResponseData) reply.response().data(), reply.release()));
         submit(to, new PeerCall(request, true, null, onReply), timeoutMs);
+    }
+
+    @Override
+    public void probe(Node to, long timeoutMs, ResponseCallback<Boolean> callback) {
+        try {
+            resolver.execute(() -> {
+                InetSocketAddress resolved = new InetSocketAddress(to.host(), to.port());
+                if (!closed) {
+                    PortProbe.run(bootstrap.clone(loops.next()), resolved, timeoutMs, callback);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // The client is closed, and runs no more callbacks.
+        }
     }
 
     @Override

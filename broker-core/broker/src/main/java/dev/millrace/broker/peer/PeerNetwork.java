@@ -5,6 +5,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
@@ -32,6 +33,15 @@ public interface PeerNetwork {
                 timeoutMs,
                 ResponseCallback.of(
                         response -> callback.answer(new Fetched(response.data(), () -> {})), callback::fail));
+    }
+
+    /** Finds out whether the node's port accepts connections, whatever its security. Fails like {@link #send}. */
+    default void probe(Node to, long timeoutMs, ResponseCallback<Boolean> callback) {
+        send(
+                to,
+                new ApiVersionsRequest.Builder(),
+                timeoutMs,
+                ResponseCallback.of(response -> callback.answer(true), callback::fail));
     }
 
     /** Returns a port whose requests and responses are counted. A network without a wire counts nothing. */

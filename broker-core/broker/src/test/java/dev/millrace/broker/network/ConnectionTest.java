@@ -98,7 +98,7 @@ class ConnectionTest {
 
     private EmbeddedChannel open(ByteBufAllocator frames) {
         NetworkConfig config =
-                new NetworkConfig(List.of(), 1, 50 << 20, memory.bytesMax(), 1 << 20, -1, -1, -1, 50, LIMITS);
+                new NetworkConfig(List.of(), 1, 50 << 20, memory.bytesMax(), 1 << 20, -1, -1, -1, 50, LIMITS, Map.of());
         List<ApiHandler<?, ?>> handlers = List.of(
                 new RecordingHandler<HeartbeatRequest, HeartbeatResponseData>(ApiKeys.HEARTBEAT),
                 new RecordingHandler<LeaveGroupRequest, LeaveGroupResponseData>(ApiKeys.LEAVE_GROUP),

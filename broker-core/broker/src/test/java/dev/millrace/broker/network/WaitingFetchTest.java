@@ -68,7 +68,7 @@ class WaitingFetchTest {
         ConnectionLimits limits = new ConnectionLimits(100, 100, Map.of(), 100, Map.of(), null);
         Endpoint listener = new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "localhost", 0);
         return new NetworkConfig(
-                List.of(listener), 2, 50 << 20, 50 << 20, 1 << 20, -1, SEND_BUFFER_BYTES, -1, 50, limits);
+                List.of(listener), 2, 50 << 20, 50 << 20, 1 << 20, -1, SEND_BUFFER_BYTES, -1, 50, limits, Map.of());
     }
 
     private Socket connect() throws IOException {

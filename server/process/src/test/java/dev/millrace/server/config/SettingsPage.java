@@ -143,7 +143,7 @@ final class SettingsPage {
                 ## Cluster
 
                 Settings of the quorum and of replication have an effect only in a cluster. These defaults differ from Apache Kafka's,
-                mostly for a faster failover. A node of a cluster refuses `authorizer.class.name` and `remote.log.storage.system.enable=true`.
+                mostly for a faster failover. A node of a cluster refuses `remote.log.storage.system.enable=true`.
 
                 | setting | default | Apache Kafka |
                 |---|---|---|

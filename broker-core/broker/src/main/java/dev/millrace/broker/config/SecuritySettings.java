@@ -1,0 +1,165 @@
+package dev.millrace.broker.config;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which of Kafka's security settings a node enforces. A setting that Apache Kafka would enforce with the same
+ * listeners, and this node would not, stops the start. One that Kafka ignores too, such as a key store beside plaintext
+ * listeners, only gets a notice.
+ */
+public final class SecuritySettings {
+
+    private static final String LISTENER_PREFIX = "listener.name.";
+    private static final String PRINCIPAL_BUILDER = "principal.builder.class";
+    private static final String DEFAULT_PRINCIPAL_BUILDER =
+            "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
+
+    /** The protocols that listeners and connections between nodes can have. */
+    private static final Set<SecurityProtocol> PROTOCOLS = EnumSet.of(SecurityProtocol.PLAINTEXT);
+
+    /** @param applies whether Kafka would act on the value with these listeners */
+    private record Unenforced(String name, BiPredicate<String, SecuritySettings> applies, String reason) {}
+
+    private static final List<Unenforced> UNENFORCED = List.of(
+            new Unenforced(
+                    "authorizer.class.name",
+                    (value, node) -> true,
+                    "this node would ignore ACLs and admit every request; remove the setting, or keep Apache Kafka"),
+            new Unenforced(
+                    PRINCIPAL_BUILDER,
+                    (value, node) -> !value.equals(DEFAULT_PRINCIPAL_BUILDER),
+                    "this node would not call the class; remove the setting, or keep Apache Kafka"),
+            new Unenforced(
+                    "delegation.token.secret.key",
+                    (value, node) -> node.listeners.values().stream().anyMatch(SecuritySettings::usesSasl),
+                    "this node neither issues nor accepts delegation tokens; remove the setting, or keep Apache Kafka"));
+
+    private final Settings settings;
+    private final Map<String, SecurityProtocol> listeners;
+
+    /**
+     * Checks the settings.
+     *
+     * @param listeners the listeners that the node opens or connects to, by name
+     * @param known the names of all listeners, including those of other nodes
+     * @throws ConfigException naming a setting that would not be enforced
+     */
+    public SecuritySettings(Settings settings, Map<String, SecurityProtocol> listeners, Set<String> known) {
+        this.settings = settings;
+        this.listeners = listeners;
+        listeners.forEach(SecuritySettings::requireSupported);
+        settings.configured().forEach(this::requireEnforced);
+        if (listeners.values().stream().anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT)) {
+            settings.configured().forEach((name, value) -> requireUnderstood(name, value, known));
+        }
+    }
+
+    public static boolean usesTls(SecurityProtocol protocol) {
+        return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
+    }
+
+    public static boolean usesSasl(SecurityProtocol protocol) {
+        return protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
+    }
+
+    /** Returns the beginning of the settings that apply to one listener only. */
+    public static String prefixOf(String listener) {
+        return LISTENER_PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
+    }
+
+    private static void requireSupported(String listener, SecurityProtocol protocol) {
+        if (!PROTOCOLS.contains(protocol)) {
+            throw new ConfigException(
+                    "listeners: " + listener + " is " + protocol + ", which is not supported yet; expected PLAINTEXT");
+        }
+    }
+
+    private void requireEnforced(String name, String value) {
+        String general = name.equals(PRINCIPAL_BUILDER) || !name.endsWith(PRINCIPAL_BUILDER) ? name : PRINCIPAL_BUILDER;
+        for (Unenforced row : UNENFORCED) {
+            if (row.name().equals(general) && !value.isEmpty() && row.applies().test(value, this)) {
+                throw new ConfigException(name + " is set, but " + row.reason());
+            }
+        }
+    }
+
+    /** Kafka skips a listener's setting with a misspelt name, and the listener runs with the weaker default. */
+    private void requireUnderstood(String name, String value, Set<String> known) {
+        if (!name.startsWith(LISTENER_PREFIX) || !isAboutSecurity(name)) {
+            return;
+        }
+        String prefix = known.stream()
+                .map(SecuritySettings::prefixOf)
+                .filter(name::startsWith)
+                .findFirst()
+                .orElseThrow(() -> new ConfigException(name + " names no listener: expected " + LISTENER_PREFIX
+                        + "NAME in lower case, with a NAME of listener.security.protocol.map"));
+        String general = name.substring(prefix.length());
+        ConfigKey key = KnownConfigs.broker().get(general);
+        if (key != null) {
+            try {
+                key.parse(value);
+            } catch (ConfigException e) {
+                throw new ConfigException(prefix + e.getMessage());
+            }
+        } else if (general.startsWith("ssl.") && valueOf(prefix, "ssl.engine.factory.class") == null) {
+            throw new ConfigException("Unknown setting " + name
+                    + NearestName.of(general, KnownConfigs.broker().keySet())
+                            .map(near -> ". Did you mean " + prefix + near + "?")
+                            .orElse(": remove it, or correct its name"));
+        }
+    }
+
+    private static boolean isAboutSecurity(String prefixed) {
+        String rest = prefixed.substring(prefixed.indexOf('.', LISTENER_PREFIX.length()) + 1);
+        return rest.contains("ssl.")
+                || rest.contains("sasl.")
+                || rest.endsWith(PRINCIPAL_BUILDER)
+                || rest.endsWith("connections.max.reauth.ms");
+    }
+
+    private @Nullable String valueOf(String prefix, String name) {
+        Map<String, String> configured = settings.configured();
+        return configured.containsKey(prefix + name) ? configured.get(prefix + name) : configured.get(name);
+    }
+
+    /** Returns whether connections of the listener need more than the bare protocol: TLS, a login or a principal builder. */
+    public boolean isSecured(String listener) {
+        String builder = valueOf(prefixOf(listener), PRINCIPAL_BUILDER);
+        return listeners.get(listener) != SecurityProtocol.PLAINTEXT
+                || (builder != null && !builder.equals(DEFAULT_PRINCIPAL_BUILDER));
+    }
+
+    /** Returns whether the listener admits only clients with a password, a token or a certificate. */
+    public boolean requiresLogin(String listener) {
+        SecurityProtocol protocol = listeners.getOrDefault(listener, SecurityProtocol.PLAINTEXT);
+        return usesSasl(protocol)
+                || (usesTls(protocol) && "required".equals(valueOf(prefixOf(listener), "ssl.client.auth")));
+    }
+
+    /** Returns whether a listener reads the setting. */
+    public boolean isUsed(String name) {
+        return listeners.entrySet().stream().anyMatch(listener -> {
+            String prefix = prefixOf(listener.getKey());
+            boolean own = name.startsWith(prefix);
+            return (own || !name.startsWith(LISTENER_PREFIX))
+                    && isSecured(listener.getKey())
+                    && isUsedWith(listener.getValue(), own ? name.substring(prefix.length()) : name);
+        });
+    }
+
+    private static boolean isUsedWith(SecurityProtocol protocol, String name) {
+        return name.equals(PRINCIPAL_BUILDER)
+                || name.equals("security.providers")
+                || name.startsWith("config.providers")
+                || (usesTls(protocol) && name.startsWith("ssl."));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.millrace.broker.network;
+
+import dev.millrace.broker.config.SecuritySettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
+import org.apache.kafka.common.network.ChannelBuilders;
+import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
+import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the security settings of one listener, for its server or for connections to it. A setting with the prefix
+ * {@code listener.name.NAME.} takes precedence over the general one. A listener without security has none. Any thread.
+ */
+public final class ListenerSettings {
+
+    private final String name;
+    private final SecurityProtocol protocol;
+    private final boolean ofController;
+    private final Map<String, String> node;
+
+    /** Resolved on first use, because that loads classes and asks config providers. */
+    private volatile @Nullable Map<String, Object> resolved;
+
+    /** @param node all settings of the node, as written */
+    public ListenerSettings(String name, SecurityProtocol protocol, boolean ofController, Map<String, String> node) {
+        this.name = name;
+        this.protocol = protocol;
+        this.ofController = ofController;
+        this.node = Map.copyOf(node);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public SecurityProtocol protocol() {
+        return protocol;
+    }
+
+    boolean usesTls() {
+        return SecuritySettings.usesTls(protocol);
+    }
+
+    boolean usesSasl() {
+        return SecuritySettings.usesSasl(protocol);
+    }
+
+    /** Returns the SASL mechanism with which nodes log in to this listener. */
+    String peerMechanism() {
+        return ofController
+                ? node.getOrDefault("sasl.mechanism.controller.protocol", SaslConfigs.DEFAULT_SASL_MECHANISM)
+                : (String) Objects.requireNonNull(
+                        configs().get(BrokerSecurityConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL_CONFIG));
+    }
+
+    /**
+     * Returns the settings in the form that Kafka's security classes and plugins expect. Those of {@link
+     * BrokerSecurityConfigs#CONFIG_DEF} have their types and defaults; a mechanism's own keep their prefix, as in {@code
+     * plain.sasl.jaas.config}. All others are text. The caller may change the map.
+     */
+    Map<String, Object> configs() {
+        Map<String, Object> configs = resolved;
+        if (configs == null) {
+            configs = resolve();
+            resolved = configs;
+        }
+        return new HashMap<>(configs);
+    }
+
+    private Map<String, Object> resolve() {
+        String prefix = SecuritySettings.prefixOf(name);
+        AbstractConfig parsed = new AbstractConfig(BrokerSecurityConfigs.CONFIG_DEF, node, false);
+        Map<String, Object> configs = new HashMap<>(parsed.valuesWithPrefixOverride(prefix));
+        parsed.originals().forEach((key, value) -> {
+            boolean own = key.startsWith(prefix);
+            if ((own || !key.startsWith("listener.name."))
+                    && !configs.containsKey(own ? key.substring(prefix.length()) : key)) {
+                configs.put(key, value);
+            }
+        });
+        // As in Kafka, a listener with SASL asks for certificates only if its own setting says so.
+        if (usesSasl() && !node.containsKey(prefix + BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG)) {
+            configs.put(BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG, "none");
+        }
+        return configs;
+    }
+
+    /** Creates the principal.builder.class, with the rules that map a certificate's subject to a name. */
+    KafkaPrincipalBuilder newPrincipalBuilder() {
+        Map<String, Object> configs = configs();
+        return ChannelBuilders.createPrincipalBuilder(
+                configs, new KerberosShortNamer(List.of()), SslPrincipalMapper.fromRules((String)
+                        configs.get(BrokerSecurityConfigs.SSL_PRINCIPAL_MAPPING_RULES_CONFIG)));
+    }
+}

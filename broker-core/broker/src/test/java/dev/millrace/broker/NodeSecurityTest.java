@@ -1,0 +1,79 @@
+package dev.millrace.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NodeSecurityTest {
+
+    private static final String BROKER = "process.roles=broker;controller.quorum.bootstrap.servers=a:1;";
+
+    private static BrokerConfig parse(String pairs) {
+        Map<String, String> settings = new HashMap<>();
+        for (String pair : pairs.split(";")) {
+            settings.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+        }
+        return BrokerConfig.parse(settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
+                BROKER + "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
+                "listener.name.plaintext.principal.builder.class=a.B | listener.name.plaintext.principal.builder.class is set",
+                BROKER
+                        + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL | listeners: CONTROLLER is SSL",
+                BROKER + "inter.broker.listener.name=PLAINTEXT;security.inter.broker.protocol=SSL"
+                        + " | security.inter.broker.protocol=SSL: brokers connect to the listener PLAINTEXT, which is PLAINTEXT",
+            })
+    void refuses_a_setting_that_it_would_not_enforce(String settings, String message) {
+        assertThatThrownBy(() -> parse(settings))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageStartingWith(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl.client.auth",
+                "listener.name.other.ssl.client.auth",
+                "sasl.enabled.mechanisms",
+                "super.users",
+                "delegation.token.secret.key"
+            })
+    void only_reports_a_setting_that_Kafka_ignores_beside_plaintext_listeners(String name) {
+        assertThat(parse(name + "=required").notices())
+                .singleElement()
+                .asString()
+                .startsWith("Setting " + name + " has no effect");
+    }
+
+    @Test
+    void does_not_count_the_controller_listener_of_a_standalone_node() {
+        BrokerConfig config = parse("listeners=PLAINTEXT://127.0.0.1:1,CONTROLLER://:2;"
+                + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL");
+
+        assertThat(config.notices()).singleElement().asString().contains("CONTROLLER is SSL, which secures nothing");
+        assertThat(config.security().secured()).isEmpty();
+        assertThat(config.security().exposure()).isEmpty();
+    }
+
+    @Test
+    void warns_once_of_all_listeners_beyond_loopback_without_a_login() {
+        BrokerConfig config = parse("listeners=PLAINTEXT://0.0.0.0:1,LOCAL://localhost:2,CONTROLLER://:3;"
+                + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,LOCAL:PLAINTEXT,CONTROLLER:PLAINTEXT;"
+                + "controller.quorum.voters=1@a:3,2@b:3");
+
+        assertThat(config.security().exposure().orElseThrow())
+                .startsWith("Other machines can connect to PLAINTEXT://0.0.0.0:1 and CONTROLLER://:3 without a login");
+    }
+}
