@@ -96,6 +96,7 @@ class ArchitectureTest {
             ".metadata.config",
             ".metadata.image",
             ".quota",
+            ".audit",
             ".regex",
             ".wire",
             ".log.file",
