@@ -130,7 +130,7 @@ public final class Clients {
         defaults.forEach(settings::putIfAbsent);
         settings.put(ProducerConfig.CLIENT_ID_CONFIG, config.groupId() + "-configs");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "connect-cluster-" + config.groupId());
+        settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, config.configTransactionalId());
         return ClientFactory.producer(settings);
     }
 

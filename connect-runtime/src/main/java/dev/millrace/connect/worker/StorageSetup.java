@@ -41,7 +41,7 @@ final class StorageSetup {
             throw new ConnectException("Topic " + configTopic + " has " + partitions.get(configTopic)
                     + " partitions; the config topic must have 1, for its records count in their order");
         }
-        String activityTopic = config.statusTopic().name() + "-activity";
+        String activityTopic = config.activityTopic();
         if (config.group().enabled()) {
             partitions.putAll(ensureActivityTopic(topics, activityTopic, config));
         }

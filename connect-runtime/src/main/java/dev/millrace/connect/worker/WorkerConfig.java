@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plan.RestartPolicy;
+import dev.millrace.connect.worker.code.CodeCluster;
 import dev.millrace.connect.worker.code.CodePolicy;
 import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
@@ -344,6 +345,40 @@ public final class WorkerConfig {
     /** Returns the name of the topic with the revisions of deployed configs. */
     public String historyTopic() {
         return configTopic().name() + "-history";
+    }
+
+    /** Returns the name of the topic with the deployed code of jobs. */
+    private String codeTopic() {
+        return configTopic().name() + CodeCluster.TOPIC_SUFFIX;
+    }
+
+    /** Returns the name of the topic in which the workers of a group share details of statuses. */
+    String activityTopic() {
+        return statusTopic().name() + "-activity";
+    }
+
+    /** Returns the names of all topics that the worker keeps for itself. */
+    public List<String> ownTopics() {
+        List<String> topics = new ArrayList<>(List.of(
+                configTopic().name(),
+                historyTopic(),
+                codeTopic(),
+                offsetTopic().name(),
+                statusTopic().name()));
+        if (hasGroup()) {
+            topics.add(activityTopic());
+        }
+        return List.copyOf(topics);
+    }
+
+    /** Returns whether the worker joins the group {@link #groupId}. */
+    public boolean hasGroup() {
+        return group.enabled();
+    }
+
+    /** Returns the id with which a worker in a group writes configs: that of Kafka Connect's leader. */
+    public String configTransactionalId() {
+        return "connect-cluster-" + groupId();
     }
 
     public StorageTopic offsetTopic() {

@@ -20,4 +20,8 @@ public record CodeCluster(
         Admin admin,
         Supplier<Consumer<byte[], byte[]>> readers,
         Supplier<Producer<byte[], byte[]>> producers,
-        Supplier<List<String>> configs) {}
+        Supplier<List<String>> configs) {
+
+    /** Follows the name of the config topic in that of the code topic. */
+    public static final String TOPIC_SUFFIX = "-code";
+}

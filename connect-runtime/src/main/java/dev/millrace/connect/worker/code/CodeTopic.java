@@ -41,7 +41,7 @@ final class CodeTopic implements CodeLog {
 
     CodeTopic(CodeCluster cluster) {
         this.cluster = cluster;
-        this.name = cluster.configTopic().name() + "-code";
+        this.name = cluster.configTopic().name() + CodeCluster.TOPIC_SUFFIX;
         this.index = new TopicPartition(name, 0);
         this.pieces = new TopicPartition(name, 1);
     }

@@ -43,6 +43,9 @@ public final class ServerConfig {
     /** A further address that serves the schema registry alone. */
     public static final String SCHEMAS_LISTENERS = "schemas.listeners";
 
+    /** The file with the users and ACLs of a new cluster: see {@link FirstUsers}. */
+    public static final String FIRST_USERS_FILE = "first.users.file";
+
     /** The prefix of settings for the Connect worker. */
     public static final String CONNECT_PREFIX = "connect.";
 

@@ -41,6 +41,11 @@ public final class TopicSchemaLog implements SchemaLog {
         this.writer = new TopicWriter(clients, schemaTopic, reader, replay);
     }
 
+    /** Returns the id that all writers of a topic share. */
+    public static String transactionalId(String topic) {
+        return Clients.transactionalId(topic);
+    }
+
     /**
      * Returns a factory of logs in this topic. The first write creates the topic.
      *
