@@ -36,6 +36,7 @@ class ArchitectureTest {
                     "dev.millrace.schemas.serde",
                     "java..",
                     "javax.net.ssl",
+                    "javax.security.auth..",
                     "org.apache.avro..",
                     "org.apache.kafka.common..",
                     "com.fasterxml.jackson..",

@@ -45,7 +45,7 @@ class ArchitectureTest {
             .whereLayer("client")
             .mayOnlyBeAccessedByLayers("command", "offsets", "deploy", "survey")
             .whereLayer("access")
-            .mayOnlyBeAccessedByLayers("command", "run", "cluster", "survey");
+            .mayOnlyBeAccessedByLayers("command", "run", "cluster", "survey", "client");
 
     @ArchTest
     static final ArchRule only_the_commands_know_how_arguments_are_parsed = noClasses()
@@ -56,9 +56,13 @@ class ArchitectureTest {
             .resideInAnyPackage("org.apache.commons.cli..");
 
     @ArchTest
-    static final ArchRule only_commands_and_runs_know_the_process = noClasses()
+    static final ArchRule only_commands_runs_and_logins_know_the_process = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.millrace.cli.main..", "dev.millrace.cli.command..", "dev.millrace.cli.run..")
+            .resideOutsideOfPackages(
+                    "dev.millrace.cli.main..",
+                    "dev.millrace.cli.command..",
+                    "dev.millrace.cli.run..",
+                    "dev.millrace.cli.access..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -99,7 +99,7 @@ final class HttpRegistry implements Registry {
                 switch (answer.status()) {
                     case 401 ->
                         "set a valid login in basic.auth.user.info with basic.auth.credentials.source=USER_INFO,"
-                                + " or bearer.auth.token";
+                                + " in sasl.jaas.config with SASL_INHERIT, or in bearer.auth.token";
                     case 403 -> "check the rights of the login, and the host name in " + RegistryConfig.URL;
                     case 409 ->
                         "give new fields a default and keep the types, or change the subject's compatibility level";
@@ -110,7 +110,7 @@ final class HttpRegistry implements Registry {
                 "the schema registry at " + answer.from() + " refuses " + request + " (" + reason(answer) + "): "
                         + remedy,
                 null,
-                answer.status() == 409);
+                answer.status());
     }
 
     static JsonNode json(Answer answer) {

@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ final class HttpTransport {
     private final List<RegistryUrl> urls;
     private final Map<String, String> headers = new HashMap<>();
     private final @Nullable Tls tls;
+    private final @Nullable Supplier<String> tokens;
 
     /** The index of the URL that answered last. */
     private volatile int preferred;
@@ -44,14 +47,19 @@ final class HttpTransport {
         urls = config.getList(RegistryConfig.URL).stream()
                 .map(RegistryUrl::parse)
                 .toList();
-        tls = urls.stream().anyMatch(url -> url.base().regionMatches(true, 0, "https", 0, 5)) ? new Tls(config) : null;
+        tls = urls.stream().anyMatch(RegistryUrl::usesTls) ? new Tls(config) : null;
         headers.put("Accept", MEDIA_TYPE + ", application/json");
         String token = config.getPassword(RegistryConfig.BEARER_TOKEN).value().strip();
         if (!token.isEmpty()) {
             headers.put("Authorization", "Bearer " + token);
         } else if (config.getString(RegistryConfig.BASIC_SOURCE).equals("USER_INFO")) {
             headers.put("Authorization", basic(userInfo(config)));
+        } else if (config.getString(RegistryConfig.BASIC_SOURCE).equals(RegistryConfig.SASL_INHERIT)) {
+            headers.put("Authorization", SaslCredentials.basic(config.originals()));
         }
+        tokens = config.getString(RegistryConfig.BEARER_SOURCE).equals(RegistryConfig.SASL_OAUTHBEARER_INHERIT)
+                ? SaslCredentials.bearer(config.originals())
+                : null;
         config.originalsWithPrefix(RegistryConfig.HEADER_PREFIX)
                 .forEach((name, value) -> headers.put(name, String.valueOf(value)));
         headers.forEach((name, value) -> {
@@ -134,8 +142,21 @@ final class HttpTransport {
         if (url.userInfo() != null) {
             connection.setRequestProperty("Authorization", basic(url.userInfo()));
         }
+        if (tokens != null) {
+            connection.setRequestProperty("Authorization", token(url, tokens));
+        }
         headers.forEach(connection::setRequestProperty);
         return connection;
+    }
+
+    /** The issuer's outage is overcome like the registry's. */
+    private static String token(RegistryUrl url, Supplier<String> tokens) {
+        try {
+            return tokens.get();
+        } catch (KafkaException e) {
+            throw new RegistryUnavailableException(
+                    "the schema registry at " + url + " can't be called: " + e.getMessage(), e);
+        }
     }
 
     private static Answer exchange(RegistryUrl url, HttpURLConnection connection, byte @Nullable [] body)
@@ -174,8 +195,18 @@ final class HttpTransport {
     private static RegistryUnavailableException unavailable(RegistryUrl url, String reason, @Nullable Throwable cause) {
         return new RegistryUnavailableException(
                 "the schema registry at " + url + " is unavailable (" + reason + "): start it, or correct "
-                        + RegistryConfig.URL,
+                        + RegistryConfig.URL + schemeHint(url, reason),
                 cause);
+    }
+
+    /** The JDK has no types for these failures. */
+    private static String schemeHint(RegistryUrl url, String reason) {
+        if (url.usesTls()) {
+            return reason.contains("SSL message") ? "; it does not speak TLS, so write http://" : "";
+        }
+        return reason.contains("end of file") || reason.contains("Invalid Http response")
+                ? "; it may expect https://"
+                : "";
     }
 
     private static String userInfo(RegistryConfig config) {

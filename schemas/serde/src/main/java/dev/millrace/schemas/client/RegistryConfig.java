@@ -6,8 +6,11 @@ import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 import static org.apache.kafka.common.config.ConfigDef.Range.between;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ValidString;
@@ -25,11 +28,18 @@ public class RegistryConfig extends AbstractConfig {
     public static final String NORMALIZE = "normalize.schemas";
     public static final String KEY_STRATEGY = "key.subject.name.strategy";
     public static final String VALUE_STRATEGY = "value.subject.name.strategy";
+    public static final String BASIC_SOURCE = "basic.auth.credentials.source";
+    public static final String BEARER_SOURCE = "bearer.auth.credentials.source";
+    public static final String CLIENT_PREFIX = "schema.registry.";
 
-    static final String BASIC_SOURCE = "basic.auth.credentials.source";
+    /** The value of {@link #BASIC_SOURCE} for the password in {@code sasl.jaas.config}. */
+    public static final String SASL_INHERIT = "SASL_INHERIT";
+
+    /** The value of {@link #BEARER_SOURCE} for the token of an OAUTHBEARER login. */
+    public static final String SASL_OAUTHBEARER_INHERIT = "SASL_OAUTHBEARER_INHERIT";
+
     static final String USER_INFO = "basic.auth.user.info";
     static final String OLD_USER_INFO = "schema.registry.basic.auth.user.info";
-    static final String BEARER_SOURCE = "bearer.auth.credentials.source";
     static final String BEARER_TOKEN = "bearer.auth.token";
     static final String CONNECT_TIMEOUT_MS = "http.connect.timeout.ms";
     static final String READ_TIMEOUT_MS = "http.read.timeout.ms";
@@ -39,7 +49,9 @@ public class RegistryConfig extends AbstractConfig {
     static final String PROXY_HOST = "proxy.host";
     static final String PROXY_PORT = "proxy.port";
     static final String HEADER_PREFIX = "request.header.";
-    static final String CLIENT_PREFIX = "schema.registry.";
+
+    private static final Pattern ACCESS =
+            Pattern.compile("(basic\\.auth|bearer\\.auth|schema\\.registry(?!\\.url$))\\..*");
 
     /** Confluent's settings that would change the result, each with the ending of the one value that changes nothing. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
@@ -131,18 +143,18 @@ public class RegistryConfig extends AbstractConfig {
                         BASIC_SOURCE,
                         ConfigDef.Type.STRING,
                         "URL",
-                        ValidString.in("URL", "USER_INFO"),
+                        ValidString.in("URL", "USER_INFO", SASL_INHERIT),
                         MEDIUM,
-                        "Where the login is: in the URL, or in basic.auth.user.info.")
+                        "Where the login is: in the URL, in basic.auth.user.info, or in sasl.jaas.config.")
                 .define(USER_INFO, ConfigDef.Type.PASSWORD, "", MEDIUM, "The login, as USER:PASSWORD.")
                 .define(OLD_USER_INFO, ConfigDef.Type.PASSWORD, "", LOW, "An older name of basic.auth.user.info.")
                 .define(
                         BEARER_SOURCE,
                         ConfigDef.Type.STRING,
                         "STATIC_TOKEN",
-                        ValidString.in("STATIC_TOKEN"),
+                        ValidString.in("STATIC_TOKEN", SASL_OAUTHBEARER_INHERIT),
                         LOW,
-                        "Where the bearer token is: in bearer.auth.token.")
+                        "Where the bearer token is: in bearer.auth.token, or with the OAUTHBEARER login of sasl.*.")
                 .define(BEARER_TOKEN, ConfigDef.Type.PASSWORD, "", MEDIUM, "A token to send instead of a login.")
                 .define(
                         CONNECT_TIMEOUT_MS,
@@ -177,6 +189,21 @@ public class RegistryConfig extends AbstractConfig {
                 .define(PROXY_PORT, ConfigDef.Type.INT, -1, between(-1, 65_535), LOW, "The port of the HTTP proxy.");
         definition.embed(CLIENT_PREFIX, "TLS", 0, new ConfigDef().withClientSslSupport());
         return definition;
+    }
+
+    /** Returns the login and the TLS settings for a registry among any settings, with those of SASL if the login inherits them. */
+    public static <V> Map<String, V> accessSettings(Map<String, V> settings) {
+        boolean inherits = SASL_INHERIT.equals(settings.get(BASIC_SOURCE))
+                || SASL_OAUTHBEARER_INHERIT.equals(settings.get(BEARER_SOURCE));
+        Map<String, V> access = new HashMap<>(settings);
+        access.keySet().removeIf(name -> !ACCESS.matcher(name).matches() && !(inherits && name.startsWith("sasl.")));
+        return access;
+    }
+
+    /** Returns whether the settings have a login for the registry alone. */
+    public static boolean hasOwnLogin(Map<String, ?> settings) {
+        return Stream.of(USER_INFO, OLD_USER_INFO, BEARER_TOKEN).anyMatch(settings::containsKey)
+                || String.valueOf(settings.get(URL)).contains("@");
     }
 
     /** Returns the registry that the settings name. Makes no request. */

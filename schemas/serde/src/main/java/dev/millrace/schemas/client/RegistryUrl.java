@@ -41,6 +41,10 @@ record RegistryUrl(String base, @Nullable String userInfo) {
         }
     }
 
+    boolean usesTls() {
+        return base.regionMatches(true, 0, "https", 0, 5);
+    }
+
     URL resolve(String path) throws MalformedURLException {
         return URI.create(base + path).toURL();
     }

@@ -136,15 +136,25 @@ public final class BrokerAccess {
     }
 
     private String unusable(KafkaException error) {
-        Throwable cause = error;
-        while (cause.getCause() instanceof RuntimeException inner) {
-            cause = inner;
-        }
-        String message = String.valueOf(cause.getMessage());
+        String message = String.valueOf(rootCause(error).getMessage());
         if (message.contains("bootstrap")) {
             return "--bootstrap-servers " + bootstrapServers + ": " + message
                     + "; expected HOST:PORT, several separated by commas";
         }
+        return unusableSettings(error);
+    }
+
+    private static Throwable rootCause(KafkaException error) {
+        Throwable cause = error;
+        while (cause.getCause() instanceof RuntimeException inner) {
+            cause = inner;
+        }
+        return cause;
+    }
+
+    static String unusableSettings(KafkaException error) {
+        Throwable cause = rootCause(error);
+        String message = String.valueOf(cause.getMessage());
         if (message.contains("JAAS")) {
             return "sasl.jaas.config is missing or malformed: expected MODULE required username=\"NAME\""
                     + " password=\"PASSWORD\";";

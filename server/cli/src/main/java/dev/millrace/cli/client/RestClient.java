@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.access.HttpLogin;
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.net.URI;
@@ -13,8 +15,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +34,34 @@ public final class RestClient {
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private final WorkerAddress address;
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT)
-            .build();
+    private final HttpClient http;
+    private final @Nullable Supplier<String> authorization;
+    private final String loginRefusal;
     private @Nullable Boolean millrace;
 
     public RestClient(String url) {
+        this(url, LoginFile.NONE);
+    }
+
+    /** Creates a client for an address that the user has chosen. */
+    public RestClient(String url, LoginFile login) {
+        this(url, login.http(url, true));
+    }
+
+    /** Creates a client. A login in the URL has precedence. */
+    public RestClient(String url, HttpLogin login) {
         this.address = WorkerAddress.parse(url);
+        String ofUrl = address.authorization();
+        this.authorization = ofUrl == null ? login.authorization().orElse(null) : () -> ofUrl;
+        this.loginRefusal = ofUrl == null ? login.refusal() : "refuses the login in its URL: correct USER:PASSWORD@";
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER) // A redirect could take the login to another host.
+                .connectTimeout(CONNECT_TIMEOUT);
+        if (address.usesTls()) {
+            login.tls().ifPresent(builder::sslContext);
+        }
+        this.http = builder.build();
     }
 
     /** Returns the path of these segments, each encoded. */
@@ -117,11 +139,7 @@ public final class RestClient {
                 Thread.sleep(REBALANCE_BACKOFF_MS);
             }
         } catch (IOException e) {
-            throw new RestException(
-                    RestException.NO_ANSWER,
-                    "no answer from " + address + " (" + Objects.requireNonNullElse(e.getMessage(), "can't connect")
-                            + "): start the worker, or name another with --url or MILLRACE_URL",
-                    e);
+            throw ConnectionFailure.of(address, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RestException(RestException.NO_ANSWER, "the request to " + address + " was interrupted", e);
@@ -139,8 +157,8 @@ public final class RestClient {
                 .header("Accept", "application/json")
                 .header("Content-Type", body instanceof byte[] ? "application/octet-stream" : "application/json")
                 .method(method, publisher(body));
-        if (address.authorization() != null) {
-            request.header("Authorization", address.authorization());
+        if (authorization != null) {
+            request.header("Authorization", authorization.get());
         }
         return request.build();
     }
@@ -157,9 +175,12 @@ public final class RestClient {
     private JsonNode answer(HttpResponse<String> response) {
         int status = response.statusCode();
         if (status == 401) {
+            throw new RestException(status, address + " " + loginRefusal, null);
+        }
+        if (status / 100 == 3) {
             throw new RestException(
                     status,
-                    address + " needs valid credentials: put USER:PASSWORD@ before the host in MILLRACE_URL",
+                    address + " redirects the request, and commands follow no redirect: name the final URL",
                     null);
         }
         String foreign = address + " answers with status " + status + ", and not like a Connect worker: check the URL";

@@ -43,6 +43,10 @@ record WorkerAddress(String url, @Nullable String authorization) {
                         : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
     }
 
+    boolean usesTls() {
+        return url.regionMatches(true, 0, "https", 0, 5);
+    }
+
     @Override
     public String toString() {
         return url;

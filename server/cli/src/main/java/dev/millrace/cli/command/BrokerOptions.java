@@ -3,17 +3,10 @@ package dev.millrace.cli.command;
 import static org.apache.kafka.clients.CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
 
 import dev.millrace.cli.access.BrokerAccess;
-import dev.millrace.server.UserError;
-import dev.millrace.server.config.PropertiesFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import dev.millrace.cli.access.LoginFile;
 import java.util.Optional;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
-import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
 
 /** The options that name a cluster and the settings of its clients. */
 public final class BrokerOptions {
@@ -31,48 +24,50 @@ public final class BrokerOptions {
                 .addOption(commandConfig());
     }
 
-    /** Returns the cluster of the options, or else that of a server without settings. */
+    /** Returns the cluster of the options, else that of the environment's login file, else that of a server without settings. */
     public static BrokerAccess accessOrDefault(Invocation invocation) throws UsageException {
-        return access(invocation).orElse(BrokerAccess.of(DEFAULT_SERVERS));
+        Optional<BrokerAccess> named = access(invocation);
+        return named.isPresent() ? named.get() : ofLogin(invocation).orElse(BrokerAccess.of(DEFAULT_SERVERS));
+    }
+
+    /** Returns the cluster that the login file names. */
+    public static Optional<BrokerAccess> ofLogin(Invocation invocation) throws UsageException {
+        LoginFile login = invocation.login();
+        return login.bootstrapServers().map(login::brokers);
     }
 
     public static Option commandConfig() {
         return Command.valued(
                 "command-config",
                 "FILE",
-                "Properties of Kafka's clients, such as security.protocol, for the brokers in --bootstrap-servers or in the"
-                        + " file's bootstrap.servers.");
+                "Your login: properties of Kafka's clients, such as security.protocol. The file may name the addresses too."
+                        + " Default: " + LoginFile.VARIABLE + ".");
     }
 
-    /** Returns the cluster of {@code --bootstrap-servers} and {@code --command-config}; empty without both. */
+    /**
+     * Returns the cluster of {@code --bootstrap-servers} and {@code --command-config}; empty without both. The environment's
+     * login file chooses no cluster here, and is used only for its own.
+     */
     public static Optional<BrokerAccess> access(Invocation invocation) throws UsageException {
         Optional<String> named = invocation.value("bootstrap-servers");
-        Optional<Path> file = invocation.value("command-config").map(Path::of);
-        if (file.isEmpty()) {
-            return named.map(BrokerAccess::of);
+        boolean namesFile = invocation.has("command-config");
+        if (named.isEmpty() && !namesFile) {
+            return Optional.empty();
         }
-        Map<String, String> settings = read(file.get());
-        String inFile = settings.get(BOOTSTRAP_SERVERS_CONFIG);
-        String servers = named.orElse(inFile);
-        if (servers == null) {
-            throw new UsageException("--command-config needs an address: add --bootstrap-servers, or "
-                    + BOOTSTRAP_SERVERS_CONFIG + " to " + file.get());
+        LoginFile login = invocation.login();
+        String servers = named.or(login::bootstrapServers)
+                .orElseThrow(() -> new UsageException("--command-config needs an address: add --bootstrap-servers, or "
+                        + BOOTSTRAP_SERVERS_CONFIG + " to " + login));
+        if (login.isFor(servers)) {
+            return Optional.of(login.brokers(servers));
         }
-        if (inFile != null && !BrokerAccess.of(inFile).covers(servers)) {
-            throw new UsageException(file.get() + " has the settings for " + inFile + ", not for " + servers
-                    + ": remove --bootstrap-servers, or " + BOOTSTRAP_SERVERS_CONFIG + " from the file");
+        String mismatch =
+                login + " has the settings for " + login.bootstrapServers().orElseThrow() + ", not for " + servers;
+        if (namesFile) {
+            throw new UsageException(
+                    mismatch + ": remove --bootstrap-servers, or " + BOOTSTRAP_SERVERS_CONFIG + " from the file");
         }
-        return Optional.of(BrokerAccess.of(servers).with(settings));
-    }
-
-    /** Resolves references to the file's config providers, as a client would. */
-    private static Map<String, String> read(Path file) {
-        if (!Files.exists(file)) {
-            throw new UserError("--command-config " + file + ": no such file");
-        }
-        Map<String, String> settings =
-                new HashMap<>(new AbstractConfig(new ConfigDef(), PropertiesFile.read(file), false).originalsStrings());
-        settings.keySet().removeIf(name -> name.startsWith(AbstractConfig.CONFIG_PROVIDERS_CONFIG));
-        return settings;
+        invocation.progress("warning: " + mismatch + ", and is not used");
+        return Optional.of(BrokerAccess.of(servers));
     }
 }

@@ -1,13 +1,16 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
+import org.jspecify.annotations.Nullable;
 
 /** The options and arguments of a command, and its output. */
 public final class Invocation {
@@ -15,6 +18,7 @@ public final class Invocation {
     private final CommandLine line;
     private final PrintWriter out;
     private final PrintWriter err;
+    private @Nullable LoginFile login;
 
     public Invocation(CommandLine line, PrintWriter out, PrintWriter err) {
         this.line = line;
@@ -94,6 +98,19 @@ public final class Invocation {
             assigned.put(value.substring(0, equals), value.substring(equals + 1));
         }
         return assigned;
+    }
+
+    /** Returns the file of {@code --command-config}, or else of the environment. Reads it at the first call. */
+    public LoginFile login() throws UsageException {
+        if (login == null) {
+            login = value("command-config")
+                    .or(() -> Optional.ofNullable(System.getenv(LoginFile.VARIABLE))
+                            .filter(file -> !file.isEmpty()))
+                    .map(file -> LoginFile.read(Path.of(file)))
+                    .orElse(LoginFile.NONE);
+            login.warning().ifPresent(warning -> progress("warning: " + warning));
+        }
+        return login;
     }
 
     /** Prints a line of progress on standard error. */

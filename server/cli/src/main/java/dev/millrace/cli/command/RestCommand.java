@@ -1,18 +1,21 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.cli.client.RestClient;
+import java.util.Optional;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** A command that calls a worker's REST API. */
 public abstract class RestCommand extends ResultCommand {
     static final String DEFAULT_URL = "http://127.0.0.1:8083";
+    static final String DEFAULTS = "Default: MILLRACE_URL, the login file's, or " + DEFAULT_URL + ".";
 
     protected abstract Result run(Invocation invocation, RestClient client) throws Exception;
 
     @Override
     public final Options options() {
-        return super.options().addOption(urlOption());
+        return super.options().addOption(urlOption()).addOption(BrokerOptions.commandConfig());
     }
 
     @Override
@@ -21,16 +24,21 @@ public abstract class RestCommand extends ResultCommand {
     }
 
     public static Option urlOption() {
-        return Command.valued(
-                "url", "URL", "The REST API of any worker. Default: MILLRACE_URL, or " + DEFAULT_URL + ".");
+        return Command.valued("url", "URL", "The REST API of any worker. " + DEFAULTS);
     }
 
     /** Returns a client for the worker of {@link #urlOption}. */
     public static RestClient client(Invocation invocation) throws UsageException {
-        return new RestClient(invocation.value("url").orElseGet(RestCommand::defaultUrl));
+        LoginFile login = invocation.login();
+        return invocation
+                .value("url")
+                .or(RestCommand::urlOfEnvironment)
+                .or(login::url)
+                .map(url -> new RestClient(url, login))
+                .orElseGet(() -> new RestClient(DEFAULT_URL, login.http(DEFAULT_URL, false)));
     }
 
-    static String defaultUrl() {
-        return System.getenv().getOrDefault("MILLRACE_URL", DEFAULT_URL);
+    static Optional<String> urlOfEnvironment() {
+        return Optional.ofNullable(System.getenv("MILLRACE_URL"));
     }
 }

@@ -67,11 +67,7 @@ public final class Subjects {
         Map<String, Object> settings = new HashMap<>(IMPATIENT);
         Object theirs = further.get(RegistryConfig.URL);
         if (theirs == null || theirs.equals(url)) {
-            further.forEach((name, value) -> {
-                if (name.matches("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*")) {
-                    settings.put(name, value);
-                }
-            });
+            settings.putAll(RegistryConfig.accessSettings(further));
         }
         settings.put(RegistryConfig.URL, url);
         return settings;
@@ -191,7 +187,9 @@ public final class Subjects {
         try {
             return requests.send(method, path, body);
         } catch (RegistryRefusedException e) {
-            throw new RequestRefusedException(502, e.getMessage());
+            var refused = new RequestRefusedException(502, e.getMessage());
+            refused.initCause(e);
+            throw refused;
         }
     }
 

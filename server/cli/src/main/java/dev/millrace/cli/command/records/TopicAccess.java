@@ -40,12 +40,14 @@ final class TopicAccess {
 
     private final Invocation invocation;
     private final BrokerAccess brokers;
+    private final boolean namesRegistry;
     private final Format keyFormat;
     private final Format valueFormat;
 
     TopicAccess(Invocation invocation) throws UsageException {
         this.invocation = invocation;
         this.brokers = BrokerOptions.accessOrDefault(invocation);
+        this.namesRegistry = RegistryOptions.isNamed(invocation, brokers);
         this.keyFormat = format(invocation, "key-format");
         this.valueFormat = format(invocation, "value-format");
         Logs.hideClientRetries();
@@ -75,11 +77,11 @@ final class TopicAccess {
     }
 
     Map<String, Object> registrySettings() throws UsageException {
-        return RegistryOptions.settings(invocation, brokers.settings());
+        return RegistryOptions.settings(invocation, brokers);
     }
 
     boolean namesRegistry() {
-        return RegistryOptions.isNamed(invocation, brokers.settings());
+        return namesRegistry;
     }
 
     <T> T withConsumer(boolean uncommitted, Reading<T> reading) throws InterruptedException {

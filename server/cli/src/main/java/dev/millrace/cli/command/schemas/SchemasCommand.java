@@ -1,12 +1,17 @@
 package dev.millrace.cli.command.schemas;
 
+import dev.millrace.cli.command.BrokerOptions;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.RegistryOptions;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.schemas.Subjects;
 import dev.millrace.schemas.client.Registry;
+import dev.millrace.schemas.client.RegistryConfig;
+import dev.millrace.schemas.client.RegistryRefusedException;
+import dev.millrace.server.UserError;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.Options;
@@ -23,12 +28,22 @@ abstract class SchemasCommand extends ResultCommand {
 
     @Override
     public final Options options() {
-        return super.options().addOption(RegistryOptions.url());
+        return super.options().addOption(RegistryOptions.url()).addOption(BrokerOptions.commandConfig());
     }
 
     @Override
     protected final Result run(Invocation invocation) throws UsageException {
-        return run(invocation, new Subjects(RegistryOptions.settings(invocation, Map.of())));
+        Map<String, Object> settings = RegistryOptions.settings(invocation, null);
+        try {
+            return run(invocation, new Subjects(settings));
+        } catch (RequestRefusedException e) {
+            if (e.getCause() instanceof RegistryRefusedException refused
+                    && refused.lacksLogin()
+                    && !RegistryConfig.hasOwnLogin(settings)) {
+                throw new UserError(RegistryOptions.refusal(invocation), e);
+            }
+            throw e;
+        }
     }
 
     /** Returns the arguments, of which the first {@code min} are required. */

@@ -1,0 +1,47 @@
+package dev.millrace.cli.client;
+
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+
+/** Words the failure of a request that got no answer. The JDK tells most causes by their text alone. */
+final class ConnectionFailure {
+
+    private ConnectionFailure() {}
+
+    static RestException of(WorkerAddress address, IOException failure) {
+        return new RestException(RestException.NO_ANSWER, line(address, failure), failure);
+    }
+
+    private static String line(WorkerAddress address, IOException failure) {
+        String reason = Objects.requireNonNullElse(failure.getMessage(), "can't connect");
+        if (causes(failure).anyMatch(CertificateException.class::isInstance)) {
+            String detail =
+                    causes(failure).reduce(failure, (outer, inner) -> inner).getMessage();
+            return "the certificate of " + address + " is not trusted (" + detail
+                    + "): check the host name, and ssl.truststore.* in the file of --command-config";
+        }
+        if (reason.contains("SSL message")) {
+            return address + " does not speak TLS: write http://";
+        }
+        if (causes(failure).anyMatch(SSLException.class::isInstance)) {
+            return "the TLS handshake with " + address + " has failed (" + reason
+                    + "): check ssl.keystore.* in the file of --command-config";
+        }
+        if (failure instanceof ProtocolException || reason.contains("HTTP/1.1 header parser")) {
+            return "no answer from " + address + ", which has closed the connection"
+                    + (address.usesTls()
+                            ? ": if it requires a client certificate, set ssl.keystore.* in the file of --command-config"
+                            : ": if it expects TLS, write https://");
+        }
+        return "no answer from " + address + " (" + reason
+                + "): start the worker, or name another with --url or MILLRACE_URL";
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    }
+}
