@@ -29,6 +29,7 @@ final class ConsumerGroupSettings {
                 session,
                 heartbeat,
                 bounded(settings, "assignment.interval.ms"),
+                settings.intOf(PREFIX + "regex.refresh.interval.ms"),
                 settings.intOf(PREFIX + "max.size"),
                 ConsumerGroupConfig.assignors(settings.listOf(PREFIX + "assignors")),
                 Migration.valueOf(settings.textOf(PREFIX + "migration.policy").toUpperCase(Locale.ROOT)));

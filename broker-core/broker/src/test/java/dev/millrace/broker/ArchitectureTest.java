@@ -73,6 +73,7 @@ class ArchitectureTest {
             ".request.group",
             ".request.transaction",
             ".request.telemetry",
+            ".request.rule",
             ".request",
             ".coordination",
             ".coordination.transaction",
@@ -145,8 +146,10 @@ class ArchitectureTest {
             slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule handler_packages_do_not_depend_on_each_other =
-            slices().matching(ROOT + ".request.(*)..").should().notDependOnEachOther();
+    static final ArchRule handler_packages_do_not_depend_on_each_other = slices().matching(ROOT + ".request.(*)..")
+            .should()
+            .notDependOnEachOther()
+            .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(ROOT + ".request.rule"));
 
     @ArchTest
     static final ArchRule handlers_are_only_visible_in_their_package = classes()

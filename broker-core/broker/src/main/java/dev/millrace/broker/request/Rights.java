@@ -1,6 +1,10 @@
 package dev.millrace.broker.request;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
@@ -63,6 +67,19 @@ public final class Rights {
         return sender == null || sender.policy.allowsAny(sender.request, operation, type);
     }
 
+    /**
+     * Returns {@link #allows} as a predicate that asks once for each name, so that a refusal is logged once. For one
+     * thread at a time.
+     */
+    public Predicate<String> permitted(AclOperation operation, ResourceType type) {
+        if (sender == null) {
+            return name -> true;
+        }
+        Map<String, Boolean> decided = new HashMap<>();
+        Function<String, Boolean> decide = name -> allows(operation, type, name);
+        return name -> decided.computeIfAbsent(name, decide);
+    }
+
     /** @throws org.apache.kafka.common.errors.AuthorizationException the one for the type, if the right is missing */
     public void require(AclOperation operation, ResourceType type, String name) {
         if (!allows(operation, type, name)) {
@@ -86,6 +103,13 @@ public final class Rights {
             }
         }
         return bits;
+    }
+
+    /** Returns the allowed operations on the cluster; none for a sender that may not describe it. */
+    public int clusterOperations() {
+        return allowsOnClusterQuietly(AclOperation.DESCRIBE)
+                ? operations(ResourceType.CLUSTER, Resource.CLUSTER_NAME)
+                : 0;
     }
 
     /** Returns the error for a missing right on a resource of the type. */

@@ -2,22 +2,19 @@ package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
-import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DescribeCluster (key 60): lists the brokers, with their addresses for the client's listener. */
-final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest, DescribeClusterResponseData> {
+final class DescribeClusterHandler implements CheckingHandler<DescribeClusterRequest, DescribeClusterResponseData> {
 
     /** The endpoint type for brokers; type 2 stands for controllers (KIP-919). */
     private static final byte BROKERS = 1;
@@ -34,13 +31,10 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
     }
 
     @Override
-    public AccessRule<DescribeClusterRequest, DescribeClusterResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<DescribeClusterRequest> request, ResponseCallback<DescribeClusterResponseData> callback) {
+            ApiRequest<DescribeClusterRequest> request,
+            Rights rights,
+            ResponseCallback<DescribeClusterResponseData> callback) {
         DescribeClusterResponseData response = new DescribeClusterResponseData();
         byte wanted = request.body().data().endpointType();
         if (wanted != BROKERS) {
@@ -54,7 +48,7 @@ final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest,
         ClusterImage image = context.image();
         response.setClusterId(image.clusterId()).setControllerId(context.nodeId());
         if (request.body().data().includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(Rights.ALL.operations(ResourceType.CLUSTER, ""));
+            response.setClusterAuthorizedOperations(rights.clusterOperations());
         }
         for (BrokerImage broker : image.brokers()) {
             BrokerImage.Endpoint endpoint = broker.endpoint(request.peer().listener());

@@ -5,9 +5,9 @@ import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -37,7 +37,7 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest, D
 
     @Override
     public AccessRule<DescribeQuorumRequest, DescribeQuorumResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -2,28 +2,32 @@ package dev.millrace.broker.request.cluster;
 
 import dev.millrace.broker.coordinator.CoordinatorRuntime;
 import dev.millrace.broker.coordinator.InternalTopics;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles FindCoordinator (key 10): returns the broker that coordinates a group or a transactional id. The first
  * request creates the coordinators' topic and is answered once the topic exists.
  */
-final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponseData> {
+final class FindCoordinatorHandler implements CheckingHandler<FindCoordinatorRequest, FindCoordinatorResponseData> {
 
     private static final short BATCHED_VERSION_MIN = FindCoordinatorRequest.MIN_BATCHED_VERSION;
     private static final int NO_NODE = -1;
@@ -40,22 +44,30 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
     }
 
     @Override
-    public AccessRule<FindCoordinatorRequest, FindCoordinatorResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<FindCoordinatorRequest> request, ResponseCallback<FindCoordinatorResponseData> callback) {
-        String topic = topicOf(request.body().data().keyType());
-        if (topics.partitionCount(topic).isPresent()) {
-            callback.answer(answer(request, topic));
+            ApiRequest<FindCoordinatorRequest> request,
+            Rights rights,
+            ResponseCallback<FindCoordinatorResponseData> callback) {
+        FindCoordinatorRequestData wanted = request.body().data();
+        String topic = topicOf(wanted.keyType());
+        ResourceType type =
+                wanted.keyType() == CoordinatorType.GROUP.id() ? ResourceType.GROUP : ResourceType.TRANSACTIONAL_ID;
+        if (request.version() < BATCHED_VERSION_MIN) {
+            rights.require(AclOperation.DESCRIBE, type, wanted.key());
+        }
+        Predicate<String> allowed = rights.permitted(AclOperation.DESCRIBE, type);
+        Function<String, Coordinator> finder = key ->
+                allowed.test(key) ? find(key, topic, request.peer().listener()) : failed(key, Rights.refusal(type));
+        boolean needsTopic = request.version() < BATCHED_VERSION_MIN
+                || wanted.coordinatorKeys().stream().anyMatch(allowed);
+        if (!needsTopic || topics.partitionCount(topic).isPresent()) {
+            callback.answer(answer(request, finder));
             return;
         }
         topics.create(topic, new ResponseCallback<>() {
             @Override
             public void answer(Boolean created) {
-                callback.answer(FindCoordinatorHandler.this.answer(request, topic));
+                callback.answer(FindCoordinatorHandler.this.answer(request, finder));
             }
 
             @Override
@@ -76,10 +88,10 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
                 "Unknown coordinator key type " + keyType + ": expected 0 for groups or 1 for transactions.");
     }
 
-    private FindCoordinatorResponseData answer(ApiRequest<FindCoordinatorRequest> request, String topic) {
-        String listener = request.peer().listener();
+    private FindCoordinatorResponseData answer(
+            ApiRequest<FindCoordinatorRequest> request, Function<String, Coordinator> finder) {
         if (request.version() < BATCHED_VERSION_MIN) {
-            Coordinator found = find(request.body().data().key(), topic, listener);
+            Coordinator found = finder.apply(request.body().data().key());
             return new FindCoordinatorResponseData()
                     .setErrorCode(found.errorCode())
                     .setErrorMessage(found.errorCode() == 0 ? Errors.NONE.message() : found.errorMessage())
@@ -87,10 +99,19 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
                     .setHost(found.host())
                     .setPort(found.port());
         }
-        List<Coordinator> found = request.body().data().coordinatorKeys().stream()
-                .map(key -> find(key, topic, listener))
-                .toList();
+        List<Coordinator> found =
+                request.body().data().coordinatorKeys().stream().map(finder).toList();
         return new FindCoordinatorResponseData().setCoordinators(found);
+    }
+
+    private static Coordinator failed(String key, Errors error) {
+        return new Coordinator()
+                .setKey(key)
+                .setErrorCode(error.code())
+                .setErrorMessage(error.message())
+                .setNodeId(NO_NODE)
+                .setHost("")
+                .setPort(NO_NODE);
     }
 
     private Coordinator find(String key, String topic, String listener) {
@@ -99,13 +120,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest,
                 ? null
                 : topics.leader(topic, CoordinatorRuntime.partitionFor(key, count.getAsInt()), listener);
         if (leader == null) {
-            return new Coordinator()
-                    .setKey(key)
-                    .setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
-                    .setErrorMessage(Errors.COORDINATOR_NOT_AVAILABLE.message())
-                    .setNodeId(NO_NODE)
-                    .setHost("")
-                    .setPort(NO_NODE);
+            return failed(key, Errors.COORDINATOR_NOT_AVAILABLE);
         }
         return new Coordinator()
                 .setKey(key)

@@ -4,9 +4,9 @@ import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
@@ -41,7 +41,7 @@ final class RaftVoterApis {
 
         @Override
         public AccessRule<AddRaftVoterRequest, AddRaftVoterResponseData> rule() {
-            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+            return AdminRules.of(key(), context::image);
         }
 
         @Override
@@ -71,7 +71,7 @@ final class RaftVoterApis {
 
         @Override
         public AccessRule<RemoveRaftVoterRequest, RemoveRaftVoterResponseData> rule() {
-            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+            return AdminRules.of(key(), context::image);
         }
 
         @Override

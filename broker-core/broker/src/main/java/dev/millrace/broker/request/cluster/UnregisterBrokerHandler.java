@@ -4,8 +4,8 @@ import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.UnregisterBrokerResponseData;
@@ -31,7 +31,7 @@ final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerReques
 
     @Override
     public AccessRule<UnregisterBrokerRequest, UnregisterBrokerResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AdminRules.of(key(), context::image);
     }
 
     @Override

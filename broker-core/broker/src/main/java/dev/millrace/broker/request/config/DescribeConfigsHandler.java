@@ -10,11 +10,12 @@ import dev.millrace.broker.metadata.config.ConfigValue.Synonym;
 import dev.millrace.broker.metadata.config.GroupConfigs;
 import dev.millrace.broker.metadata.config.TopicConfigs;
 import dev.millrace.broker.metadata.image.ClusterImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ConfigSources;
+import dev.millrace.broker.request.Rights;
+import dev.millrace.broker.request.rule.ConfigRights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeConfigs (key 32): returns the configs of topics, brokers, loggers, groups and client metrics, with
  * their sources and synonyms.
  */
-final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest, DescribeConfigsResponseData> {
+final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsRequest, DescribeConfigsResponseData> {
 
     private static final Set<ConfigResource.Type> DESCRIBED = EnumSet.of(
             ConfigResource.Type.TOPIC,
@@ -67,13 +68,10 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
     }
 
     @Override
-    public AccessRule<DescribeConfigsRequest, DescribeConfigsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<DescribeConfigsRequest> request, ResponseCallback<DescribeConfigsResponseData> callback) {
+            ApiRequest<DescribeConfigsRequest> request,
+            Rights rights,
+            ResponseCallback<DescribeConfigsResponseData> callback) {
         DescribeConfigsRequestData wanted = request.body().data();
         ClusterImage image = context.image();
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
@@ -84,6 +82,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest,
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName());
             try {
+                ConfigRights.check(
+                                rights, AclOperation.DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())
+                        .maybeThrow();
                 for (Described described : describe(resource, image)) {
                     if (isWanted(described.key(), resource.configurationKeys())) {
                         result.configs().add(described.toResult(wanted));

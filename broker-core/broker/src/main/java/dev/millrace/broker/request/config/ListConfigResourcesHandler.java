@@ -43,7 +43,7 @@ final class ListConfigResourcesHandler
 
     @Override
     public AccessRule<ListConfigResourcesRequest, ListConfigResourcesResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -1,15 +1,16 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.consumer.DescribeConsumerGroups;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -21,7 +22,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles ConsumerGroupDescribe (key 69), for groups of the consumer protocol. */
 final class ConsumerGroupDescribeHandler
-        implements ApiHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseData> {
+        implements CheckingHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseData> {
 
     private final GroupContext groups;
 
@@ -35,20 +36,17 @@ final class ConsumerGroupDescribeHandler
     }
 
     @Override
-    public AccessRule<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
             ApiRequest<ConsumerGroupDescribeRequest> request,
+            Rights rights,
             ResponseCallback<ConsumerGroupDescribeResponseData> callback) {
         groups.requireConsumerProtocol();
         boolean withOperations = request.body().data().includeAuthorizedOperations();
-        Map<Integer, List<String>> byPartition =
-                GroupsByPartition.ofEach(groups.host(), request.body().data().groupIds());
+        RequestedGroups requested = RequestedGroups.of(request.body().data().groupIds(), AclOperation.DESCRIBE, rights);
+        Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());
         ResponseCollector<List<DescribedGroup>> gathering = new ResponseCollector<>(
-                byPartition.size(), answers -> callback.answer(response(answers, withOperations)));
+                byPartition.size(),
+                answers -> callback.answer(response(answers, requested.refused(), rights, withOperations)));
         int part = 0;
         for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
             List<String> groupIds = entry.getValue();
@@ -69,16 +67,35 @@ final class ConsumerGroupDescribeHandler
     }
 
     private static ConsumerGroupDescribeResponseData response(
-            List<List<DescribedGroup>> answers, boolean withOperations) {
+            List<List<DescribedGroup>> answers, List<String> refused, Rights rights, boolean withOperations) {
         ConsumerGroupDescribeResponseData response = new ConsumerGroupDescribeResponseData();
+        response.groups().addAll(failed(refused, Errors.GROUP_AUTHORIZATION_FAILED.exception()));
         answers.forEach(response.groups()::addAll);
+        if (rights.areChecked()) {
+            Predicate<String> describable = rights.permitted(AclOperation.DESCRIBE, ResourceType.TOPIC);
+            response.groups().replaceAll(group -> assignedTopics(group).allMatch(describable) ? group : hidden(group));
+        }
         if (withOperations) {
             for (DescribedGroup group : response.groups()) {
                 if (group.errorCode() == Errors.NONE.code()) {
-                    group.setAuthorizedOperations(Rights.ALL.operations(ResourceType.GROUP, ""));
+                    group.setAuthorizedOperations(rights.operations(ResourceType.GROUP, group.groupId()));
                 }
             }
         }
         return response;
+    }
+
+    private static Stream<String> assignedTopics(DescribedGroup group) {
+        return group.members().stream()
+                .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
+                .flatMap(assignment -> assignment.topicPartitions().stream())
+                .map(ConsumerGroupDescribeResponseData.TopicPartitions::topicName);
+    }
+
+    private static DescribedGroup hidden(DescribedGroup group) {
+        return new DescribedGroup()
+                .setGroupId(group.groupId())
+                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                .setErrorMessage("Describing this group needs DESCRIBE on all topics that it reads.");
     }
 }

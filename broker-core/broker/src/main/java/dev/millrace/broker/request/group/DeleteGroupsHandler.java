@@ -1,10 +1,10 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.shard.DeleteGroups;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
 
 /** Handles DeleteGroups (key 42). */
-final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest, DeleteGroupsResponseData> {
+final class DeleteGroupsHandler implements CheckingHandler<DeleteGroupsRequest, DeleteGroupsResponseData> {
 
     private final GroupContext groups;
 
@@ -34,16 +34,15 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest, Delet
     }
 
     @Override
-    public AccessRule<DeleteGroupsRequest, DeleteGroupsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<DeleteGroupsRequest> request, ResponseCallback<DeleteGroupsResponseData> callback) {
-        Map<Integer, List<String>> byPartition =
-                GroupsByPartition.of(groups.host(), request.body().data().groupsNames());
-        ResponseCollector<List<DeletableGroupResult>> gathering =
-                new ResponseCollector<>(byPartition.size(), answers -> callback.answer(response(answers)));
+    public void handle(
+            ApiRequest<DeleteGroupsRequest> request,
+            Rights rights,
+            ResponseCallback<DeleteGroupsResponseData> callback) {
+        RequestedGroups requested = RequestedGroups.of(
+                new LinkedHashSet<>(request.body().data().groupsNames()), AclOperation.DELETE, rights);
+        Map<Integer, List<String>> byPartition = GroupsByPartition.of(groups.host(), requested.allowed());
+        ResponseCollector<List<DeletableGroupResult>> gathering = new ResponseCollector<>(
+                byPartition.size(), answers -> callback.answer(response(answers, requested.refused())));
         int part = 0;
         for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
             List<String> groupIds = entry.getValue();
@@ -64,9 +63,10 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest, Delet
         return results;
     }
 
-    private static DeleteGroupsResponseData response(List<List<DeletableGroupResult>> answers) {
+    private static DeleteGroupsResponseData response(List<List<DeletableGroupResult>> answers, List<String> refused) {
         DeletableGroupResultCollection results = new DeletableGroupResultCollection();
         answers.forEach(results::addAll);
+        results.addAll(failed(refused, Errors.GROUP_AUTHORIZATION_FAILED.exception()));
         return new DeleteGroupsResponseData().setResults(results);
     }
 }

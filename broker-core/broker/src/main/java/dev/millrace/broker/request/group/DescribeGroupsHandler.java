@@ -1,9 +1,8 @@
 package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.classic.DescribeGroups;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -19,7 +18,7 @@ import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DescribeGroups (key 15), for groups of the classic protocol. */
-final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, DescribeGroupsResponseData> {
+final class DescribeGroupsHandler implements CheckingHandler<DescribeGroupsRequest, DescribeGroupsResponseData> {
 
     private final GroupContext groups;
 
@@ -33,18 +32,16 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, D
     }
 
     @Override
-    public AccessRule<DescribeGroupsRequest, DescribeGroupsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<DescribeGroupsRequest> request, ResponseCallback<DescribeGroupsResponseData> callback) {
+            ApiRequest<DescribeGroupsRequest> request,
+            Rights rights,
+            ResponseCallback<DescribeGroupsResponseData> callback) {
         boolean withOperations = request.body().data().includeAuthorizedOperations();
-        Map<Integer, List<String>> byPartition =
-                GroupsByPartition.ofEach(groups.host(), request.body().data().groups());
+        RequestedGroups requested = RequestedGroups.of(request.body().data().groups(), AclOperation.DESCRIBE, rights);
+        Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());
         ResponseCollector<List<DescribedGroup>> gathering = new ResponseCollector<>(
-                byPartition.size(), answers -> callback.answer(response(answers, withOperations)));
+                byPartition.size(),
+                answers -> callback.answer(response(answers, requested.refused(), rights, withOperations)));
         int part = 0;
         for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
             List<String> groupIds = entry.getValue();
@@ -56,13 +53,15 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest, D
         }
     }
 
-    private static DescribeGroupsResponseData response(List<List<DescribedGroup>> answers, boolean withOperations) {
-        List<DescribedGroup> all = new ArrayList<>();
+    private static DescribeGroupsResponseData response(
+            List<List<DescribedGroup>> answers, List<String> refused, Rights rights, boolean withOperations) {
+        List<DescribedGroup> all = new ArrayList<>(
+                DescribeGroupsRequest.getErrorDescribedGroupList(refused, Errors.GROUP_AUTHORIZATION_FAILED));
         answers.forEach(all::addAll);
         if (withOperations) {
             for (DescribedGroup group : all) {
                 if (group.errorCode() == Errors.NONE.code()) {
-                    group.setAuthorizedOperations(Rights.ALL.operations(ResourceType.GROUP, ""));
+                    group.setAuthorizedOperations(rights.operations(ResourceType.GROUP, group.groupId()));
                 }
             }
         }

@@ -2,10 +2,10 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.CommitOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +18,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles OffsetCommit (key 8). Offsets of unknown partitions are refused; the others are committed. */
-final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, OffsetCommitResponseData> {
+final class OffsetCommitHandler implements CheckingHandler<OffsetCommitRequest, OffsetCommitResponseData> {
 
     private final GroupContext groups;
 
@@ -34,15 +35,15 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, Offse
     }
 
     @Override
-    public AccessRule<OffsetCommitRequest, OffsetCommitResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<OffsetCommitRequest> request, ResponseCallback<OffsetCommitResponseData> callback) {
+    public void handle(
+            ApiRequest<OffsetCommitRequest> request,
+            Rights rights,
+            ResponseCallback<OffsetCommitResponseData> callback) {
+        rights.require(
+                AclOperation.READ, ResourceType.GROUP, request.body().data().groupId());
         OffsetCommitResponse.Builder response =
                 OffsetCommitResponse.newBuilder(OffsetCommitResponse.useTopicIds(request.version()));
-        OffsetCommitRequestData known = request.body().data().duplicate().setTopics(known(request, response));
+        OffsetCommitRequestData known = request.body().data().duplicate().setTopics(known(request, rights, response));
         if (known.topics().isEmpty()) {
             callback.answer(response.build().data());
             return;
@@ -53,14 +54,20 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, Offse
     }
 
     private List<OffsetCommitRequestTopic> known(
-            ApiRequest<OffsetCommitRequest> request, OffsetCommitResponse.Builder response) {
+            ApiRequest<OffsetCommitRequest> request, Rights rights, OffsetCommitResponse.Builder response) {
         List<OffsetCommitRequestTopic> known = new ArrayList<>();
         for (OffsetCommitRequestTopic topic : request.body().data().topics()) {
             TopicImage image = groups.topic(topic.name(), topic.topicId());
-            if (image == null) {
-                Errors error = OffsetCommitResponse.useTopicIds(request.version())
-                        ? Errors.UNKNOWN_TOPIC_ID
-                        : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            Errors error;
+            if (image == null && OffsetCommitResponse.useTopicIds(request.version())) {
+                error = Errors.UNKNOWN_TOPIC_ID;
+            } else if (!rights.allows(
+                    AclOperation.READ, ResourceType.TOPIC, image == null ? topic.name() : image.name())) {
+                error = Errors.TOPIC_AUTHORIZATION_FAILED;
+            } else {
+                error = image == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
+            }
+            if (image == null || error != Errors.NONE) {
                 response.addPartitions(
                         topic.topicId(),
                         topic.name(),

@@ -2,10 +2,10 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.DeleteOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -18,9 +18,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetDeleteRequest;
 import org.apache.kafka.common.requests.OffsetDeleteResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles OffsetDelete (key 47). Offsets of unknown partitions are refused; the others are deleted. */
-final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, OffsetDeleteResponseData> {
+final class OffsetDeleteHandler implements CheckingHandler<OffsetDeleteRequest, OffsetDeleteResponseData> {
 
     private final GroupContext groups;
 
@@ -34,15 +35,23 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest, Offse
     }
 
     @Override
-    public AccessRule<OffsetDeleteRequest, OffsetDeleteResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<OffsetDeleteRequest> request, ResponseCallback<OffsetDeleteResponseData> callback) {
+    public void handle(
+            ApiRequest<OffsetDeleteRequest> request,
+            Rights rights,
+            ResponseCallback<OffsetDeleteResponseData> callback) {
+        rights.require(
+                AclOperation.DELETE, ResourceType.GROUP, request.body().data().groupId());
         OffsetDeleteResponse.Builder response = new OffsetDeleteResponse.Builder();
         OffsetDeleteRequestTopicCollection topics = new OffsetDeleteRequestTopicCollection();
         for (OffsetDeleteRequestTopic topic : request.body().data().topics()) {
+            if (!rights.allows(AclOperation.READ, ResourceType.TOPIC, topic.name())) {
+                response.addPartitions(
+                        topic.name(),
+                        topic.partitions(),
+                        OffsetDeleteRequestPartition::partitionIndex,
+                        Errors.TOPIC_AUTHORIZATION_FAILED);
+                continue;
+            }
             OffsetDeleteRequestTopic known = known(topic, response);
             if (!known.partitions().isEmpty()) {
                 topics.add(known);

@@ -2,11 +2,11 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.FetchOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles OffsetFetch (key 9). From version 8 on a request can name several groups (KIP-709), each with its own
  * coordinator.
  */
-final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetFetchResponseData> {
+final class OffsetFetchHandler implements CheckingHandler<OffsetFetchRequest, OffsetFetchResponseData> {
 
     private final GroupContext groups;
 
@@ -41,12 +42,8 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
     }
 
     @Override
-    public AccessRule<OffsetFetchRequest, OffsetFetchResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<OffsetFetchRequest> request, ResponseCallback<OffsetFetchResponseData> callback) {
+    public void handle(
+            ApiRequest<OffsetFetchRequest> request, Rights rights, ResponseCallback<OffsetFetchResponseData> callback) {
         short version = request.version();
         List<OffsetFetchRequestGroup> requested = request.body().groups();
         ResponseCollector<OffsetFetchResponseGroup> gathering = new ResponseCollector<>(
@@ -57,25 +54,37 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
             OffsetFetchRequestGroup group = requested.get(i);
             ResponseCallback<OffsetFetchResponseGroup> part =
                     gathering.part(i, error -> OffsetFetchResponse.groupError(group, toClient(error), version));
-            fetch(group, OffsetFetchRequest.useTopicIds(version), request.body().requireStable(), part);
+            if (rights.allows(AclOperation.DESCRIBE, ResourceType.GROUP, group.groupId())) {
+                fetch(
+                        group,
+                        rights,
+                        OffsetFetchRequest.useTopicIds(version),
+                        request.body().requireStable(),
+                        part);
+            } else {
+                part.fail(Errors.GROUP_AUTHORIZATION_FAILED.exception());
+            }
         }
     }
 
     private void fetch(
             OffsetFetchRequestGroup group,
+            Rights rights,
             boolean useTopicIds,
             boolean requireStable,
             ResponseCallback<OffsetFetchResponseGroup> callback) {
         if (group.topics() == null) {
-            ResponseCallback<OffsetFetchResponseGroup> identified =
-                    new MappedCallback<>(callback, answer -> useTopicIds ? identified(answer) : answer);
+            ResponseCallback<OffsetFetchResponseGroup> identified = new MappedCallback<>(
+                    callback, answer -> useTopicIds ? identified(visible(answer, rights)) : visible(answer, rights));
             submit(group, requireStable, identified);
             return;
         }
-        List<OffsetFetchResponseTopics> unknown = new ArrayList<>();
-        OffsetFetchRequestGroup known = group.duplicate().setTopics(named(group.topics(), useTopicIds, unknown));
+        List<OffsetFetchResponseTopics> failed = new ArrayList<>();
+        OffsetFetchRequestGroup known = group.duplicate().setTopics(named(group.topics(), rights, useTopicIds, failed));
         ResponseCallback<OffsetFetchResponseGroup> whole = new MappedCallback<>(callback, answer -> {
-            answer.topics().addAll(unknown);
+            if (answer.errorCode() == Errors.NONE.code()) {
+                answer.topics().addAll(failed);
+            }
             return answer;
         });
         submit(known, requireStable, whole);
@@ -92,14 +101,20 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
      * names.
      */
     private List<OffsetFetchRequestTopics> named(
-            List<OffsetFetchRequestTopics> topics, boolean useTopicIds, List<OffsetFetchResponseTopics> unknown) {
+            List<OffsetFetchRequestTopics> topics,
+            Rights rights,
+            boolean useTopicIds,
+            List<OffsetFetchResponseTopics> failed) {
         List<OffsetFetchRequestTopics> named = new ArrayList<>();
         for (OffsetFetchRequestTopics topic : topics) {
             TopicImage image = groups.topic(topic.name(), topic.topicId());
-            if (image != null) {
+            if (image == null && useTopicIds) {
+                failed.add(failed(topic, Errors.UNKNOWN_TOPIC_ID));
+            } else if (!rights.allows(
+                    AclOperation.DESCRIBE, ResourceType.TOPIC, image == null ? topic.name() : image.name())) {
+                failed.add(failed(topic, Errors.TOPIC_AUTHORIZATION_FAILED));
+            } else if (image != null) {
                 named.add(topic.duplicate().setName(image.name()).setTopicId(image.id()));
-            } else if (useTopicIds) {
-                unknown.add(unknown(topic));
             } else {
                 named.add(topic);
             }
@@ -107,17 +122,24 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, OffsetF
         return named;
     }
 
-    private static OffsetFetchResponseTopics unknown(OffsetFetchRequestTopics topic) {
-        OffsetFetchResponseTopics answer = new OffsetFetchResponseTopics().setTopicId(topic.topicId());
+    private static OffsetFetchResponseTopics failed(OffsetFetchRequestTopics topic, Errors error) {
+        OffsetFetchResponseTopics answer =
+                new OffsetFetchResponseTopics().setName(topic.name()).setTopicId(topic.topicId());
         for (int index : topic.partitionIndexes()) {
             answer.partitions()
                     .add(new OffsetFetchResponsePartitions()
                             .setPartitionIndex(index)
                             .setCommittedOffset(OffsetFetchResponse.INVALID_OFFSET)
                             .setMetadata(OffsetFetchResponse.NO_METADATA)
-                            .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
+                            .setErrorCode(error.code()));
         }
         return answer;
+    }
+
+    private static OffsetFetchResponseGroup visible(OffsetFetchResponseGroup answer, Rights rights) {
+        return answer.setTopics(answer.topics().stream()
+                .filter(topic -> rights.allowsQuietly(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name()))
+                .toList());
     }
 
     /** Adds topic ids to the response. Deleted topics have no id, so they are left out. */

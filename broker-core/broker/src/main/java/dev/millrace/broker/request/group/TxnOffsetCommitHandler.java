@@ -2,9 +2,9 @@ package dev.millrace.broker.request.group;
 
 import dev.millrace.broker.coordinator.group.offset.CommitTransactionalOffsets;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,9 +23,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles TxnOffsetCommit (key 28). Offsets of unknown partitions are refused; the others are committed. */
-final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> {
+final class TxnOffsetCommitHandler implements CheckingHandler<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> {
 
     /** Older producers may crash on COORDINATOR_LOAD_IN_PROGRESS (KAFKA-7296). */
     private static final short KNOWS_LOADING = 2;
@@ -44,17 +45,20 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest,
     }
 
     @Override
-    public AccessRule<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<TxnOffsetCommitRequest> request, ResponseCallback<TxnOffsetCommitResponseData> callback) {
+            ApiRequest<TxnOffsetCommitRequest> request,
+            Rights rights,
+            ResponseCallback<TxnOffsetCommitResponseData> callback) {
+        rights.require(
+                AclOperation.WRITE,
+                ResourceType.TRANSACTIONAL_ID,
+                request.body().data().transactionalId());
+        rights.require(
+                AclOperation.READ, ResourceType.GROUP, request.body().data().groupId());
         TxnOffsetCommitResponse.Builder response = new TxnOffsetCommitResponse.Builder();
         TxnOffsetCommitRequestData known = request.body().data().duplicate();
         Map<String, Uuid> topicIds = new HashMap<>();
-        known.setTopics(known(known.topics(), topicIds, response));
+        known.setTopics(known(known.topics(), rights, topicIds, response));
         if (known.topics().isEmpty()) {
             callback.answer(response.build().data());
             return;
@@ -75,10 +79,19 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest,
 
     private List<TxnOffsetCommitRequestTopic> known(
             List<TxnOffsetCommitRequestTopic> topics,
+            Rights rights,
             Map<String, Uuid> topicIds,
             TxnOffsetCommitResponse.Builder response) {
         List<TxnOffsetCommitRequestTopic> known = new ArrayList<>();
         for (TxnOffsetCommitRequestTopic topic : topics) {
+            if (!rights.allows(AclOperation.READ, ResourceType.TOPIC, topic.name())) {
+                response.addPartitions(
+                        topic.name(),
+                        topic.partitions(),
+                        TxnOffsetCommitRequestPartition::partitionIndex,
+                        Errors.TOPIC_AUTHORIZATION_FAILED);
+                continue;
+            }
             TopicImage image = groups.topic(topic.name(), Uuid.ZERO_UUID);
             TxnOffsetCommitRequestTopic knownTopic = new TxnOffsetCommitRequestTopic().setName(topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {

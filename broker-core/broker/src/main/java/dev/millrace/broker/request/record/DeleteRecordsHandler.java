@@ -1,10 +1,10 @@
 package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.partition.Partition;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
@@ -25,9 +25,10 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTo
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DeleteRecords (key 21): moves the log start offset of partitions forward. */
-final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, DeleteRecordsResponseData> {
+final class DeleteRecordsHandler implements CheckingHandler<DeleteRecordsRequest, DeleteRecordsResponseData> {
 
     private final BrokerContext context;
 
@@ -41,12 +42,10 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
     }
 
     @Override
-    public AccessRule<DeleteRecordsRequest, DeleteRecordsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<DeleteRecordsRequest> request, ResponseCallback<DeleteRecordsResponseData> callback) {
+    public void handle(
+            ApiRequest<DeleteRecordsRequest> request,
+            Rights rights,
+            ResponseCallback<DeleteRecordsResponseData> callback) {
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
         Map<Loop, List<Runnable>> work = new HashMap<>(2);
         AtomicInteger outstanding = new AtomicInteger(1);
@@ -57,6 +56,7 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
         };
         for (Map.Entry<String, Map<Integer, Long>> topic : offsets(request).entrySet()) {
             String name = topic.getKey();
+            boolean allowed = rights.allows(AclOperation.DELETE, ResourceType.TOPIC, name);
             DeleteRecordsTopicResult answer = new DeleteRecordsTopicResult().setName(name);
             response.topics().add(answer);
             topic.getValue().forEach((index, offset) -> {
@@ -65,6 +65,9 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest, Del
                         .setLowWatermark(-1);
                 answer.partitions().add(result);
                 try {
+                    if (!allowed) {
+                        throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
+                    }
                     Partition partition = context.partition(context.topic(name), index);
                     if (Topic.isInternal(name)) {
                         throw new InvalidTopicException("Cannot delete records of internal topic " + name + ".");

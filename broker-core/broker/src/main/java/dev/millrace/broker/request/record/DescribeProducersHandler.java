@@ -2,10 +2,10 @@ package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.log.producer.ProducerStatus;
 import dev.millrace.broker.partition.Partition;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,14 @@ import org.apache.kafka.common.message.DescribeProducersResponseData.TopicRespon
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles DescribeProducers (key 61, KIP-664): lists the active producers of partitions, and where their open
  * transactions start.
  */
-final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest, DescribeProducersResponseData> {
+final class DescribeProducersHandler
+        implements CheckingHandler<DescribeProducersRequest, DescribeProducersResponseData> {
 
     private final BrokerContext context;
 
@@ -40,13 +42,10 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
     }
 
     @Override
-    public AccessRule<DescribeProducersRequest, DescribeProducersResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<DescribeProducersRequest> request, ResponseCallback<DescribeProducersResponseData> callback) {
+            ApiRequest<DescribeProducersRequest> request,
+            Rights rights,
+            ResponseCallback<DescribeProducersResponseData> callback) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
         List<Runnable> work = new ArrayList<>();
         AtomicInteger outstanding = new AtomicInteger(1);
@@ -56,6 +55,7 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
             }
         };
         for (TopicRequest topic : request.body().data().topics()) {
+            boolean allowed = rights.allows(AclOperation.READ, ResourceType.TOPIC, topic.name());
             TopicResponse answer = new TopicResponse().setName(topic.name());
             response.topics().add(answer);
             for (int index : topic.partitionIndexes()) {
@@ -63,6 +63,9 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
                 answer.partitions().add(result);
                 try {
                     Topic.validate(topic.name());
+                    if (!allowed) {
+                        throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
+                    }
                     Partition partition = context.partition(context.topic(topic.name()), index);
                     outstanding.incrementAndGet();
                     work.add(() -> partition.loop().execute(() -> {

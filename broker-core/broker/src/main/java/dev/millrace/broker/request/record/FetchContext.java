@@ -33,7 +33,8 @@ sealed interface FetchContext {
     }
 
     /** The first request of a session. */
-    record Full(FetchRequest request, FetchSessions sessions, long nowMs) implements FetchContext {
+    record Full(FetchRequest request, FetchSession.Owner owner, FetchSessions sessions, long nowMs)
+            implements FetchContext {
         @Override
         public List<FetchTopic> partitionsToFetch() {
             return request.data().topics();
@@ -41,7 +42,7 @@ sealed interface FetchContext {
 
         @Override
         public void finish(FetchResponseData answer) {
-            answer.setSessionId(sessions.create(request, answer, nowMs));
+            answer.setSessionId(sessions.create(request, owner, answer, nowMs));
         }
     }
 

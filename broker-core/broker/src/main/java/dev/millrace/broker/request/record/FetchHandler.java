@@ -9,16 +9,15 @@ import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.PendingFetch;
 import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * less than the client's minimum, it waits on the loops of the partitions. In a fetch session (KIP-227) it reads all
  * partitions of the session and returns those that changed.
  */
-final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> {
+final class FetchHandler implements CheckingHandler<FetchRequest, FetchResponseData> {
 
     private static final int TOPIC_ID_VERSION_MIN = 13;
 
@@ -55,22 +54,23 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
     }
 
     @Override
-    public AccessRule<FetchRequest, FetchResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<FetchRequest> request, ResponseCallback<FetchResponseData> callback) {
-        new PendingRequest(
-                        request,
-                        callback,
-                        sessions.begin(request.body(), context.nowMs().getAsLong()))
-                .start();
+    public void handle(ApiRequest<FetchRequest> request, Rights rights, ResponseCallback<FetchResponseData> callback) {
+        FetchRequest body = request.body();
+        FetchRights checked =
+                rights.areChecked() ? new FetchRights(body, request.version() >= TOPIC_ID_VERSION_MIN, rights) : null;
+        boolean privileged = checked == null ? body.isFromFollower() : checked.isTrustedFollower();
+        FetchContext fetch = sessions.begin(
+                body, request.principal(), privileged, context.nowMs().getAsLong());
+        new PendingRequest(request, checked, callback, fetch).start();
     }
 
     /** A fetch request in progress. */
     private final class PendingRequest {
         private final ApiRequest<FetchRequest> request;
+
+        /** Null without an authorizer. */
+        private final @Nullable FetchRights rights;
+
         private final ResponseCallback<FetchResponseData> callback;
         private final FetchContext fetch;
         private final List<FetchRequestData.FetchTopic> wanted;
@@ -79,8 +79,12 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
         private final int minBytes;
 
         PendingRequest(
-                ApiRequest<FetchRequest> request, ResponseCallback<FetchResponseData> callback, FetchContext fetch) {
+                ApiRequest<FetchRequest> request,
+                @Nullable FetchRights rights,
+                ResponseCallback<FetchResponseData> callback,
+                FetchContext fetch) {
             this.request = request;
+            this.rights = rights;
             this.callback = callback;
             this.fetch = fetch;
             this.wanted = fetch.partitionsToFetch();
@@ -212,6 +216,12 @@ final class FetchHandler implements ApiHandler<FetchRequest, FetchResponseData> 
                 FetchableTopicResponse answer =
                         new FetchableTopicResponse().setTopic(topic.topic()).setTopicId(topic.topicId());
                 response.responses().add(answer);
+                Errors refusal = rights == null ? Errors.NONE : rights.check(topic, image);
+                if (refusal != Errors.NONE) {
+                    urgent = true;
+                    topic.partitions().forEach(wanted -> answer.partitions().add(refused(null, wanted, refusal)));
+                    return;
+                }
                 for (FetchRequestData.FetchPartition wanted : topic.partitions()) {
                     TopicImage known = null;
                     PartitionData data;

@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
  * Keeps the state of one fetch session: its partitions, and what the client has last received of each. Any thread; in
@@ -21,6 +22,13 @@ import org.apache.kafka.common.requests.FetchResponse;
 final class FetchSession {
 
     private static final int TOPIC_ID_VERSION_MIN = 13;
+
+    /**
+     * The client that has created a session.
+     *
+     * @param privileged whether it is a follower
+     */
+    record Owner(KafkaPrincipal principal, boolean privileged) {}
 
     /** A partition as requests identify it: by topic id from version 13 on, by topic name before. */
     private record Key(String topic, Uuid topicId, int partition) {}
@@ -38,7 +46,7 @@ final class FetchSession {
 
     private final int id;
     private final boolean usesTopicIds;
-    private final boolean privileged;
+    private final Owner owner;
     private final long createdMs;
 
     /** In fetch order. Partitions that returned records move to the end, so that the size limit starves none. */
@@ -46,10 +54,10 @@ final class FetchSession {
 
     private int epoch;
 
-    FetchSession(int id, FetchRequest request, FetchResponseData first, long nowMs) {
+    FetchSession(int id, FetchRequest request, Owner owner, FetchResponseData first, long nowMs) {
         this.id = id;
         this.usesTopicIds = request.version() >= TOPIC_ID_VERSION_MIN;
-        this.privileged = request.isFromFollower();
+        this.owner = owner;
         this.createdMs = nowMs;
         this.epoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
         addPartitions(request.data());
@@ -72,9 +80,13 @@ final class FetchSession {
         return createdMs;
     }
 
-    /** Returns whether the session belongs to a follower, according to its request. */
+    /** Returns whether the session belongs to a follower. */
     boolean isPrivileged() {
-        return privileged;
+        return owner.privileged();
+    }
+
+    boolean belongsTo(KafkaPrincipal principal) {
+        return owner.principal().equals(principal);
     }
 
     synchronized int size() {

@@ -5,6 +5,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,18 +28,24 @@ final class FetchSessions {
         this.randomIds = randomIds;
     }
 
-    /** Returns the context of a request: its own partitions, or those of its session. */
-    FetchContext begin(FetchRequest request, long nowMs) {
+    /**
+     * Returns the context of a request: its own partitions, or those of its session. The session of another principal
+     * counts as unknown.
+     *
+     * @param privileged whether the sender is a follower
+     */
+    FetchContext begin(FetchRequest request, KafkaPrincipal principal, boolean privileged, long nowMs) {
         FetchMetadata metadata = request.metadata();
         if (metadata.isFull()) {
-            if (metadata.sessionId() != FetchMetadata.INVALID_SESSION_ID) {
+            if (metadata.sessionId() != FetchMetadata.INVALID_SESSION_ID
+                    && find(metadata.sessionId(), principal) != null) {
                 remove(metadata.sessionId());
             }
             return metadata.epoch() == FetchMetadata.FINAL_EPOCH
                     ? new FetchContext.Sessionless(request)
-                    : new FetchContext.Full(request, this, nowMs);
+                    : new FetchContext.Full(request, new FetchSession.Owner(principal, privileged), this, nowMs);
         }
-        FetchSession session = find(metadata.sessionId());
+        FetchSession session = find(metadata.sessionId(), principal);
         if (session == null) {
             return new FetchContext.SessionError(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
@@ -58,8 +65,9 @@ final class FetchSessions {
         cache.touch(session, nowMs);
     }
 
-    private synchronized @Nullable FetchSession find(int id) {
-        return cache.get(id);
+    private synchronized @Nullable FetchSession find(int id, KafkaPrincipal principal) {
+        FetchSession session = cache.get(id);
+        return session != null && session.belongsTo(principal) ? session : null;
     }
 
     private synchronized void remove(int id) {
@@ -74,8 +82,8 @@ final class FetchSessions {
      * Creates a session from the first request and response. Returns its id, or {@code INVALID_SESSION_ID} if there is
      * no slot.
      */
-    synchronized int create(FetchRequest request, FetchResponseData first, long nowMs) {
-        FetchSession session = new FetchSession(drawId(), request, first, nowMs);
+    synchronized int create(FetchRequest request, FetchSession.Owner owner, FetchResponseData first, long nowMs) {
+        FetchSession session = new FetchSession(drawId(), request, owner, first, nowMs);
         return cache.tryAdd(session, slotsMax.getAsInt(), nowMs) ? session.id() : FetchMetadata.INVALID_SESSION_ID;
     }
 

@@ -2,10 +2,10 @@ package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.log.TimestampOffset;
 import dev.millrace.broker.partition.Partition;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,12 +28,13 @@ import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicR
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles ListOffsets (key 2). Looks up the first and last offsets on the calling thread, and searches by timestamp on
  * the disk pool.
  */
-final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOffsetsResponseData> {
+final class ListOffsetsHandler implements CheckingHandler<ListOffsetsRequest, ListOffsetsResponseData> {
 
     private static final TimestampOffset NOTHING = new TimestampOffset(-1, -1, Partition.NO_EPOCH);
 
@@ -52,32 +53,30 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOff
     }
 
     @Override
-    public AccessRule<ListOffsetsRequest, ListOffsetsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
-    public void handle(ApiRequest<ListOffsetsRequest> request, ResponseCallback<ListOffsetsResponseData> callback) {
+    public void handle(
+            ApiRequest<ListOffsetsRequest> request, Rights rights, ResponseCallback<ListOffsetsResponseData> callback) {
         IsolationLevel isolation = Isolation.of(request.body().data().isolationLevel());
         boolean searches = request.body().topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition ->
                         partition.timestamp() >= 0 || partition.timestamp() == ListOffsetsRequest.MAX_TIMESTAMP);
         if (searches) {
-            context.diskPool().execute(() -> answer(request, isolation, callback));
+            context.diskPool().execute(() -> answer(request, rights, isolation, callback));
         } else {
-            answer(request, isolation, callback);
+            answer(request, rights, isolation, callback);
         }
     }
 
     private void answer(
             ApiRequest<ListOffsetsRequest> request,
+            Rights rights,
             IsolationLevel isolation,
             ResponseCallback<ListOffsetsResponseData> callback) {
         Set<TopicPartition> duplicates = request.body().duplicatePartitions();
         Set<TopicPartition> reported = new HashSet<>();
         Map<String, ListOffsetsTopicResponse> topics = new LinkedHashMap<>();
         for (ListOffsetsTopic topic : request.body().topics()) {
+            boolean allowed = rights.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name());
             for (ListOffsetsPartition wanted : topic.partitions()) {
                 boolean duplicate = duplicates.contains(new TopicPartition(topic.name(), wanted.partitionIndex()));
                 if (duplicate && !reported.add(new TopicPartition(topic.name(), wanted.partitionIndex()))) {
@@ -85,10 +84,16 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, ListOff
                 }
                 topics.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().setName(name))
                         .partitions()
-                        .add(find(request, isolation, topic.name(), wanted, duplicate));
+                        .add(allowed ? find(request, isolation, topic.name(), wanted, duplicate) : refused(wanted));
             }
         }
         callback.answer(new ListOffsetsResponseData().setTopics(new ArrayList<>(topics.values())));
+    }
+
+    private static ListOffsetsPartitionResponse refused(ListOffsetsPartition wanted) {
+        return new ListOffsetsPartitionResponse()
+                .setPartitionIndex(wanted.partitionIndex())
+                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     private ListOffsetsPartitionResponse find(

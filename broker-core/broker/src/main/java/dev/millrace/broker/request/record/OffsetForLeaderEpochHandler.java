@@ -1,10 +1,10 @@
 package dev.millrace.broker.request.record;
 
 import dev.millrace.broker.partition.Partition;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
@@ -16,13 +16,14 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetFo
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles OffsetForLeaderEpoch (key 23): returns the end offset of a leader epoch, with which clients detect log
  * truncation.
  */
 final class OffsetForLeaderEpochHandler
-        implements ApiHandler<OffsetsForLeaderEpochRequest, OffsetForLeaderEpochResponseData> {
+        implements CheckingHandler<OffsetsForLeaderEpochRequest, OffsetForLeaderEpochResponseData> {
 
     private final BrokerContext context;
 
@@ -36,23 +37,27 @@ final class OffsetForLeaderEpochHandler
     }
 
     @Override
-    public AccessRule<OffsetsForLeaderEpochRequest, OffsetForLeaderEpochResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
             ApiRequest<OffsetsForLeaderEpochRequest> request,
+            Rights rights,
             ResponseCallback<OffsetForLeaderEpochResponseData> callback) {
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        boolean broker = rights.allowsOnClusterQuietly(AclOperation.CLUSTER_ACTION);
         for (OffsetForLeaderTopic topic : request.body().data().topics()) {
+            boolean allowed = broker || rights.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.topic());
             OffsetForLeaderTopicResult answer = new OffsetForLeaderTopicResult().setTopic(topic.topic());
             for (OffsetForLeaderPartition wanted : topic.partitions()) {
-                answer.partitions().add(find(topic.topic(), wanted));
+                answer.partitions().add(allowed ? find(topic.topic(), wanted) : refused(wanted));
             }
             response.topics().add(answer);
         }
         callback.answer(response);
+    }
+
+    private static EpochEndOffset refused(OffsetForLeaderPartition wanted) {
+        return new EpochEndOffset()
+                .setPartition(wanted.partition())
+                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     private EpochEndOffset find(String topic, OffsetForLeaderPartition wanted) {

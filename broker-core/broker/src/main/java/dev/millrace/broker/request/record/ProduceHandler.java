@@ -13,10 +13,10 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.quota.ClientQuotas;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.wire.RecordBytes;
@@ -48,13 +48,14 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles Produce (key 0): appends each partition's batches on the partition's loop, and answers when all partitions
  * are done.
  */
-final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponseData> {
+final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceResponseData> {
 
     /** The only client id that Kafka allows to write to internal topics. */
     private static final String ADMIN_CLIENT_ID = "__admin_client";
@@ -82,13 +83,27 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
     }
 
     @Override
-    public AccessRule<ProduceRequest, ProduceResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+    public void handle(
+            ApiRequest<ProduceRequest> request, Rights rights, ResponseCallback<ProduceResponseData> callback) {
+        if (rights.areChecked() && isTransactional(request.body())) {
+            String transactionalId = request.body().transactionalId();
+            if (transactionalId == null) {
+                throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception();
+            }
+            rights.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, transactionalId);
+        }
+        new PendingProduce(request, callback).start(rights);
     }
 
-    @Override
-    public void handle(ApiRequest<ProduceRequest> request, ResponseCallback<ProduceResponseData> callback) {
-        new PendingProduce(request, callback).start();
+    private static boolean isTransactional(ProduceRequest request) {
+        for (ProduceRequestData.TopicProduceData topic : request.data().topicData()) {
+            for (ProduceRequestData.PartitionProduceData partition : topic.partitionData()) {
+                if (partition.records() != null && TransactionalBatch.of(RecordBytes.of(partition)) != null) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** A produce request in progress. */
@@ -108,7 +123,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
             this.callback = callback;
         }
 
-        void start() {
+        void start(Rights rights) {
             for (ProduceRequestData.TopicProduceData topic :
                     request.body().data().topicData()) {
                 if (topic.partitionData().isEmpty()) {
@@ -118,6 +133,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
                         new TopicProduceResponse().setName(topic.name()).setTopicId(topic.topicId());
                 response.responses().add(answer);
                 TopicImage knownTopic = knownTopic(topic);
+                Errors refusal = rights.areChecked() ? checkWrite(topic, knownTopic, rights) : Errors.NONE;
+                if (refusal != Errors.NONE) {
+                    refuseAll(topic, answer, refusal);
+                    continue;
+                }
                 count(
                         knownTopic,
                         Traffic.Count.PRODUCE_REQUESTS,
@@ -144,6 +164,25 @@ final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse
                         .start(appends);
             }
             oneDone();
+        }
+
+        private Errors checkWrite(
+                ProduceRequestData.TopicProduceData topic, @Nullable TopicImage known, Rights rights) {
+            if (known == null && request.version() >= USES_TOPIC_IDS) {
+                // Without a name there is no right to check, so the id must not be looked up again.
+                return Errors.UNKNOWN_TOPIC_ID;
+            }
+            return rights.allows(AclOperation.WRITE, ResourceType.TOPIC, known == null ? topic.name() : known.name())
+                    ? Errors.NONE
+                    : Errors.TOPIC_AUTHORIZATION_FAILED;
+        }
+
+        private void refuseAll(ProduceRequestData.TopicProduceData topic, TopicProduceResponse answer, Errors error) {
+            for (ProduceRequestData.PartitionProduceData data : topic.partitionData()) {
+                PartitionProduceResponse partition = new PartitionProduceResponse().setIndex(data.index());
+                answer.partitionResponses().add(partition);
+                refuse(partition, error.exception());
+            }
         }
 
         /**

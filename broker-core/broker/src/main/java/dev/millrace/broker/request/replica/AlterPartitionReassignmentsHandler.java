@@ -7,10 +7,10 @@ import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.HashSet;
 import java.util.List;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -46,7 +46,7 @@ final class AlterPartitionReassignmentsHandler
 
     @Override
     public AccessRule<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class AlterReplicaLogDirsHandler
 
     @Override
     public AccessRule<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.ALTER);
     }
 
     @Override

@@ -44,7 +44,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest,
 
     @Override
     public AccessRule<DescribeLogDirsRequest, DescribeLogDirsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.DESCRIBE);
     }
 
     @Override

@@ -20,7 +20,7 @@ final class ListPartitionReassignmentsHandler
 
     @Override
     public AccessRule<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.DESCRIBE);
     }
 
     @Override

@@ -6,13 +6,13 @@ import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnacceptableCredentialException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
@@ -51,7 +51,7 @@ final class AlterUserScramCredentialsHandler
 
     @Override
     public AccessRule<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -43,7 +43,7 @@ final class DescribeClientQuotasHandler
 
     @Override
     public AccessRule<DescribeClientQuotasRequest, DescribeClientQuotasResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.DESCRIBE_CONFIGS);
     }
 
     @Override

@@ -37,7 +37,7 @@ final class DescribeUserScramCredentialsHandler
 
     @Override
     public AccessRule<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AccessRule.cluster(AclOperation.DESCRIBE);
     }
 
     @Override

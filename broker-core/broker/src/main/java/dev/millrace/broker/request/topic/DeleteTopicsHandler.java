@@ -7,11 +7,11 @@ import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.rule.AdminRules;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -41,7 +41,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest, Delet
 
     @Override
     public AccessRule<DeleteTopicsRequest, DeleteTopicsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return AdminRules.of(key(), context::image);
     }
 
     @Override

@@ -3,12 +3,13 @@ package dev.millrace.broker.request.topic;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -28,7 +29,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * partitions per response.
  */
 final class DescribeTopicPartitionsHandler
-        implements ApiHandler<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseData> {
+        implements CheckingHandler<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseData> {
 
     /** max.request.partition.size.limit */
     private static final int PARTITIONS_MAX = 2000;
@@ -45,13 +46,9 @@ final class DescribeTopicPartitionsHandler
     }
 
     @Override
-    public AccessRule<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
             ApiRequest<DescribeTopicPartitionsRequest> request,
+            Rights rights,
             ResponseCallback<DescribeTopicPartitionsResponseData> callback) {
         DescribeTopicPartitionsRequestData wanted = request.body().data();
         ClusterImage image = context.image();
@@ -72,7 +69,16 @@ final class DescribeTopicPartitionsHandler
             throw new InvalidRequestException("The cursor's topic " + from + " is not among the requested topics.");
         }
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
+        List<String> visible = new ArrayList<>();
+        List<String> refused = new ArrayList<>();
         for (String name : names.tailSet(from)) {
+            if (!wanted.topics().isEmpty()) {
+                (rights.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name) ? visible : refused).add(name);
+            } else if (rights.allowsQuietly(AclOperation.DESCRIBE, ResourceType.TOPIC, name)) {
+                visible.add(name);
+            }
+        }
+        for (String name : visible) {
             TopicImage topic = image.topic(name);
             if (topic == null) {
                 // In a request for all topics, the topic was deleted since the previous page. In a request for named
@@ -98,6 +104,15 @@ final class DescribeTopicPartitionsHandler
                 break;
             }
         }
+        response.topics()
+                .forEach(topic ->
+                        topic.setTopicAuthorizedOperations(rights.operations(ResourceType.TOPIC, topic.name())));
+        for (String name : refused) {
+            response.topics()
+                    .add(new DescribeTopicPartitionsResponseTopic()
+                            .setName(name)
+                            .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+        }
         callback.answer(response);
     }
 
@@ -108,9 +123,7 @@ final class DescribeTopicPartitionsHandler
     }
 
     private static DescribeTopicPartitionsResponseTopic unknown(String name) {
-        DescribeTopicPartitionsResponseTopic topic = new DescribeTopicPartitionsResponseTopic()
-                .setName(name)
-                .setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
+        DescribeTopicPartitionsResponseTopic topic = new DescribeTopicPartitionsResponseTopic().setName(name);
         try {
             Topic.validate(name);
             return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
@@ -124,8 +137,7 @@ final class DescribeTopicPartitionsHandler
         DescribeTopicPartitionsResponseTopic answer = new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
-                .setIsInternal(topic.isInternal())
-                .setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
+                .setIsInternal(topic.isInternal());
         for (PartitionImage known : topic.partitions().subList(Math.min(first, last), last)) {
             PartitionImage partition = context.visible(topic, known);
             // The last in-sync replicas can lead again without data loss (KIP-966).

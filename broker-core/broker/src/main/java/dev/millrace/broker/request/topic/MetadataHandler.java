@@ -4,23 +4,23 @@ import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -36,7 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles Metadata (key 3): returns the brokers, and the partitions with their leaders. Creates missing topics if both
  * the client and the configs allow it.
  */
-final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataResponseData> {
+final class MetadataHandler implements CheckingHandler<MetadataRequest, MetadataResponseData> {
 
     private final BrokerContext context;
     private final AutoTopicCreation creation;
@@ -52,19 +52,39 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
     }
 
     @Override
-    public AccessRule<MetadataRequest, MetadataResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+    public void handle(
+            ApiRequest<MetadataRequest> request, Rights rights, ResponseCallback<MetadataResponseData> callback) {
+        checkIds(request);
+        Predicate<String> describable = rights.permitted(AclOperation.DESCRIBE, ResourceType.TOPIC);
+        Set<String> missing = creation.isEnabled() && request.body().allowAutoTopicCreation()
+                ? missing(request.body(), describable)
+                : Set.of();
+        Set<String> creatable = creatable(missing, rights);
+        Function<Map<String, ApiException>, MetadataResponseData> answer =
+                errors -> answer(request, rights, describable, new Creation(missing, creatable, errors));
+        if (creatable.isEmpty()) {
+            callback.answer(answer.apply(Map.of()));
+        } else {
+            creation.create(creatable, new MappedCallback<>(callback, answer));
+        }
     }
 
-    @Override
-    public void handle(ApiRequest<MetadataRequest> request, ResponseCallback<MetadataResponseData> callback) {
-        checkIds(request);
-        Set<String> missing = missing(request.body());
-        if (missing.isEmpty() || !creation.isEnabled() || !request.body().allowAutoTopicCreation()) {
-            callback.answer(answer(request, Collections.emptySet(), Map.of()));
-        } else {
-            creation.create(missing, new MappedCallback<>(callback, errors -> answer(request, missing, errors)));
+    /**
+     * The automatic creation of a request's topics. As in Kafka, the response reports new topics as unknown, and the
+     * client finds them with its next request.
+     *
+     * @param missing the topics to be created
+     * @param allowed those of them that the sender may create
+     */
+    private record Creation(Set<String> missing, Set<String> allowed, Map<String, ApiException> errors) {}
+
+    private static Set<String> creatable(Set<String> missing, Rights rights) {
+        if (missing.isEmpty() || rights.allowsOnClusterQuietly(AclOperation.CREATE)) {
+            return missing;
         }
+        Set<String> creatable = new LinkedHashSet<>(missing);
+        creatable.removeIf(name -> !rights.allows(AclOperation.CREATE, ResourceType.TOPIC, name));
+        return creatable;
     }
 
     private static void checkIds(ApiRequest<MetadataRequest> request) {
@@ -91,12 +111,12 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         return wanted;
     }
 
-    private Set<String> missing(MetadataRequest request) {
+    private Set<String> missing(MetadataRequest request, Predicate<String> describable) {
         Set<String> missing = new LinkedHashSet<>();
         if (!request.isAllTopics()) {
             ClusterImage image = context.image();
             for (MetadataRequestTopic topic : wanted(request)) {
-                if (!isById(topic) && image.topic(topic.name()) == null) {
+                if (!isById(topic) && image.topic(topic.name()) == null && describable.test(topic.name())) {
                     missing.add(topic.name());
                 }
             }
@@ -109,19 +129,15 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
         return topic.name() == null || !topic.topicId().equals(Uuid.ZERO_UUID);
     }
 
-    /**
-     * @param missing the topics created by this request. As in Kafka, the response reports them as unknown, and the
-     *     client finds them with its next request.
-     */
     private MetadataResponseData answer(
-            ApiRequest<MetadataRequest> request, Set<String> missing, Map<String, ApiException> errors) {
+            ApiRequest<MetadataRequest> request, Rights rights, Predicate<String> describable, Creation created) {
         ClusterImage image = context.image();
         String listener = request.peer().listener();
         boolean withOperations = request.body().data().includeTopicAuthorizedOperations();
         MetadataResponseData response =
                 new MetadataResponseData().setClusterId(image.clusterId()).setControllerId(context.nodeId());
         if (request.body().data().includeClusterAuthorizedOperations()) {
-            response.setClusterAuthorizedOperations(Rights.ALL.operations(ResourceType.CLUSTER, ""));
+            response.setClusterAuthorizedOperations(rights.clusterOperations());
         }
         for (BrokerImage broker : image.brokers()) {
             BrokerImage.Endpoint endpoint = broker.endpoint(listener);
@@ -134,50 +150,58 @@ final class MetadataHandler implements ApiHandler<MetadataRequest, MetadataRespo
                                 .setRack(broker.rack()));
             }
         }
+        UnaryOperator<MetadataResponseTopic> visible = topic -> withOperations
+                ? topic.setTopicAuthorizedOperations(rights.operations(ResourceType.TOPIC, topic.name()))
+                : topic;
         if (request.body().isAllTopics()) {
             for (TopicImage topic : image.topics()) {
-                response.topics().add(describe(topic, image, listener, withOperations));
+                if (rights.allowsQuietly(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())) {
+                    response.topics().add(visible.apply(describe(topic, image, listener)));
+                }
             }
-        } else {
-            for (MetadataRequestTopic wanted : wanted(request.body())) {
-                TopicImage topic = isById(wanted) ? image.topic(wanted.topicId()) : image.topic(wanted.name());
-                response.topics()
-                        .add(
-                                topic == null || missing.contains(wanted.name())
-                                        ? unknown(wanted, errors)
-                                        : describe(topic, image, listener, withOperations));
+            return response;
+        }
+        for (MetadataRequestTopic wanted : wanted(request.body())) {
+            TopicImage topic = isById(wanted) ? image.topic(wanted.topicId()) : image.topic(wanted.name());
+            String name = topic == null ? wanted.name() : topic.name();
+            MetadataResponseTopic answer;
+            if (topic == null && isById(wanted)) {
+                answer = failed(wanted, Errors.UNKNOWN_TOPIC_ID);
+            } else if (!describable.test(name)
+                    || (created.missing().contains(name) && !created.allowed().contains(name))) {
+                answer = failed(wanted, Errors.TOPIC_AUTHORIZATION_FAILED);
+            } else if (topic == null || created.missing().contains(name)) {
+                answer = visible.apply(failed(wanted, whyUnknown(name, created.errors())));
+            } else {
+                answer = visible.apply(describe(topic, image, listener));
             }
+            response.topics().add(answer);
         }
         return response;
     }
 
-    private static MetadataResponseTopic unknown(MetadataRequestTopic wanted, Map<String, ApiException> errors) {
-        MetadataResponseTopic topic = new MetadataResponseTopic().setTopicId(wanted.topicId());
-        if (isById(wanted)) {
-            return topic.setName(null).setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
-        }
-        topic.setName(wanted.name());
-        ApiException error = errors.get(wanted.name());
-        if (error != null) {
-            return topic.setErrorCode(Errors.forException(error).code());
-        }
-        try {
-            Topic.validate(wanted.name());
-        } catch (InvalidTopicException e) {
-            return topic.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code());
-        }
-        return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+    /** Repeats the name or the id of the request, and reveals nothing else about the topic. */
+    private static MetadataResponseTopic failed(MetadataRequestTopic wanted, Errors error) {
+        return new MetadataResponseTopic()
+                .setTopicId(wanted.topicId())
+                .setName(isById(wanted) ? null : wanted.name())
+                .setErrorCode(error.code());
     }
 
-    private MetadataResponseTopic describe(
-            TopicImage topic, ClusterImage image, String listener, boolean withOperations) {
+    private static Errors whyUnknown(String name, Map<String, ApiException> errors) {
+        ApiException error = errors.get(name);
+        if (error != null) {
+            return Errors.forException(error);
+        }
+        return Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
+    }
+
+    private MetadataResponseTopic describe(TopicImage topic, ClusterImage image, String listener) {
         MetadataResponseTopic answer = new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setIsInternal(topic.isInternal());
-        if (withOperations) {
-            answer.setTopicAuthorizedOperations(Rights.ALL.operations(ResourceType.TOPIC, ""));
-        }
+
         for (PartitionImage known : topic.partitions()) {
             PartitionImage partition = context.visible(topic, known);
             answer.partitions()

@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddOffsetsToTxnRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles AddOffsetsToTxn (key 25): adds the partition with a group's offsets to the transaction. */
 final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseData> {
@@ -40,7 +41,12 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest,
 
     @Override
     public AccessRule<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return (request, rights, callback, next) -> {
+            AddOffsetsToTxnRequestData data = request.body().data();
+            rights.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, data.transactionalId());
+            rights.require(AclOperation.READ, ResourceType.GROUP, data.groupId());
+            next.handle(request, callback);
+        };
     }
 
     @Override

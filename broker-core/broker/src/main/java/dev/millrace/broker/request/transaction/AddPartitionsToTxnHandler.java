@@ -4,11 +4,11 @@ import dev.millrace.broker.coordinator.transaction.AddPartitions;
 import dev.millrace.broker.coordinator.transaction.ProducerIdAndEpoch;
 import dev.millrace.broker.coordinator.transaction.TransactionVersions;
 import dev.millrace.broker.coordinator.transaction.VerifyPartitions;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +16,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
@@ -26,13 +28,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles AddPartitionsToTxn (key 24). Up to version 3 a client sends its one transaction. From version 4 on other
- * brokers send several, some of them for verification only (KIP-890). If one partition of a transaction does not exist,
- * none is added.
+ * brokers send several, some of them for verification only (KIP-890). If one partition of a transaction does not exist
+ * or is refused, none is added.
  */
-final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseData> {
+final class AddPartitionsToTxnHandler
+        implements CheckingHandler<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseData> {
 
     private static final int KNOWS_FENCED = 2;
     private static final short LAST_VERSION_OF_CLIENTS = 3;
@@ -52,22 +56,39 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
     }
 
     @Override
-    public AccessRule<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<AddPartitionsToTxnRequest> request, ResponseCallback<AddPartitionsToTxnResponseData> callback) {
+            ApiRequest<AddPartitionsToTxnRequest> request,
+            Rights rights,
+            ResponseCallback<AddPartitionsToTxnResponseData> callback) {
         boolean fromClient = request.version() <= LAST_VERSION_OF_CLIENTS;
+        Predicate<String> writable = writableTopics(request.body(), fromClient, rights);
         AddPartitionsToTxnRequest normalized = fromClient ? request.body().normalizeRequest() : request.body();
         List<AddPartitionsToTxnTransaction> requested =
                 new ArrayList<>(normalized.data().transactions());
         ResponseCollector<AddPartitionsToTxnResult> results =
                 new ResponseCollector<>(requested.size(), all -> callback.answer(answer(all, fromClient)));
         for (int i = 0; i < requested.size(); i++) {
-            handle(requested.get(i), request.version(), i, results);
+            handle(requested.get(i), writable, request.version(), i, results);
         }
+    }
+
+    /** Checks the rights for the request as a whole, and returns the check for its topics. */
+    private static Predicate<String> writableTopics(
+            AddPartitionsToTxnRequest request, boolean fromClient, Rights rights) {
+        if (!rights.areChecked()) {
+            return topic -> true;
+        }
+        if (!fromClient) {
+            // The sending broker has checked its client's rights.
+            rights.requireOnCluster(AclOperation.CLUSTER_ACTION);
+            return topic -> true;
+        }
+        rights.require(
+                AclOperation.WRITE,
+                ResourceType.TRANSACTIONAL_ID,
+                request.data().v3AndBelowTransactionalId());
+        Predicate<String> permitted = rights.permitted(AclOperation.WRITE, ResourceType.TOPIC);
+        return topic -> !Topic.isInternal(topic) && permitted.test(topic);
     }
 
     private static AddPartitionsToTxnResponseData answer(List<AddPartitionsToTxnResult> results, boolean toClient) {
@@ -79,15 +100,18 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
 
     private void handle(
             AddPartitionsToTxnTransaction transaction,
+            Predicate<String> writable,
             short version,
             int number,
             ResponseCollector<AddPartitionsToTxnResult> results) {
         String transactionalId = transaction.transactionalId();
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         Set<TopicPartition> partitions = new HashSet<>(AddPartitionsToTxnRequest.getPartitions(transaction.topics()));
-        if (!partitions.stream().allMatch(transactions::exists)) {
+        if (!partitions.stream()
+                .allMatch(partition -> writable.test(partition.topic()) && transactions.exists(partition))) {
             results.complete(
-                    number, AddPartitionsToTxnResponse.resultForTransaction(transactionalId, refused(partitions)));
+                    number,
+                    AddPartitionsToTxnResponse.resultForTransaction(transactionalId, refused(partitions, writable)));
             return;
         }
         ResponseCallback<Map<TopicPartition, Errors>> callback = new MappedCallback<>(
@@ -120,14 +144,16 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
         return requestVersion >= EPOCH_BUMP ? TransactionVersions.EPOCH_BUMP : TransactionVersions.CLASSIC;
     }
 
-    private Map<TopicPartition, Errors> refused(Set<TopicPartition> partitions) {
+    private Map<TopicPartition, Errors> refused(Set<TopicPartition> partitions, Predicate<String> writable) {
         Map<TopicPartition, Errors> errors = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            errors.put(
-                    partition,
-                    transactions.exists(partition)
-                            ? Errors.OPERATION_NOT_ATTEMPTED
-                            : Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            if (!writable.test(partition.topic())) {
+                errors.put(partition, Errors.TOPIC_AUTHORIZATION_FAILED);
+            } else if (!transactions.exists(partition)) {
+                errors.put(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            } else {
+                errors.put(partition, Errors.OPERATION_NOT_ATTEMPTED);
+            }
         }
         return errors;
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Handles InitProducerId (key 22). Any broker can answer an idempotent producer, which has no transactional id. */
@@ -36,7 +37,17 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest, I
 
     @Override
     public AccessRule<InitProducerIdRequest, InitProducerIdResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return (request, rights, callback, next) -> {
+            String transactionalId = request.body().data().transactionalId();
+            if (transactionalId != null) {
+                rights.require(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, transactionalId);
+            } else if (!rights.allowsOnClusterQuietly(AclOperation.IDEMPOTENT_WRITE)
+                    && !rights.allowsAny(AclOperation.WRITE, ResourceType.TOPIC)) {
+                // Asks again, so that the audit log has the refusal.
+                rights.requireOnCluster(AclOperation.IDEMPOTENT_WRITE);
+            }
+            next.handle(request, callback);
+        };
     }
 
     @Override

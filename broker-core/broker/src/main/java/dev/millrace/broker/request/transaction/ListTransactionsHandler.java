@@ -4,10 +4,10 @@ import com.google.re2j.PatternSyntaxException;
 import dev.millrace.broker.coordinator.transaction.ListTransactions;
 import dev.millrace.broker.coordinator.transaction.TransactionStatus;
 import dev.millrace.broker.regex.ClientRegex;
-import dev.millrace.broker.request.AccessRule;
-import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,10 +22,11 @@ import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.ListTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.ListTransactionsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Handles ListTransactions (key 66): lists the transactions that this broker coordinates. */
-final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest, ListTransactionsResponseData> {
+final class ListTransactionsHandler implements CheckingHandler<ListTransactionsRequest, ListTransactionsResponseData> {
 
     private final TransactionContext transactions;
 
@@ -39,15 +40,13 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
     }
 
     @Override
-    public AccessRule<ListTransactionsRequest, ListTransactionsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
-    }
-
-    @Override
     public void handle(
-            ApiRequest<ListTransactionsRequest> request, ResponseCallback<ListTransactionsResponseData> callback) {
+            ApiRequest<ListTransactionsRequest> request,
+            Rights rights,
+            ResponseCallback<ListTransactionsResponseData> callback) {
         ListTransactionsRequestData data = request.body().data();
-        Predicate<String> matches = matching(data.transactionalIdPattern());
+        Predicate<String> matches = matching(data.transactionalIdPattern())
+                .and(id -> rights.allowsQuietly(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
         List<String> unknown = new ArrayList<>();
         Set<TransactionStatus> statuses = EnumSet.noneOf(TransactionStatus.class);
         for (String title : data.stateFilters()) {

@@ -41,7 +41,12 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
 
     @Override
     public AccessRule<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> rule() {
-        return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+        return (request, rights, callback, next) -> {
+            if (!rights.allowsOnClusterQuietly(AclOperation.ALTER)) {
+                rights.requireOnCluster(AclOperation.CLUSTER_ACTION);
+            }
+            next.handle(request, callback);
+        };
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
 /** Tests which fetch sessions are evicted when there are more clients than slots (KIP-227). */
@@ -40,7 +41,11 @@ final class FetchSessionCacheTest {
 
     /** Creates a session of a consumer with this many partitions; returns its id. */
     private int begin(int partitions, long atMs) {
-        return sessions.create(request(FetchMetadata.INITIAL, partitions), new FetchResponseData(), atMs);
+        return sessions.create(
+                request(FetchMetadata.INITIAL, partitions),
+                new FetchSession.Owner(KafkaPrincipal.ANONYMOUS, false),
+                new FetchResponseData(),
+                atMs);
     }
 
     /** Creates a session of a follower with this many partitions; returns its id. */
@@ -48,11 +53,12 @@ final class FetchSessionCacheTest {
         FetchRequest request = FetchRequest.Builder.forReplica((short) 15, 7, 1, 0, 1, wanted(partitions))
                 .metadata(FetchMetadata.INITIAL)
                 .build();
-        return sessions.create(request, new FetchResponseData(), atMs);
+        return sessions.create(
+                request, new FetchSession.Owner(KafkaPrincipal.ANONYMOUS, true), new FetchResponseData(), atMs);
     }
 
     private FetchContext goOn(int session, int epoch, long atMs) {
-        return sessions.begin(request(new FetchMetadata(session, epoch), 0), atMs);
+        return sessions.begin(request(new FetchMetadata(session, epoch), 0), KafkaPrincipal.ANONYMOUS, false, atMs);
     }
 
     private boolean isKnown(int session, int epoch, long atMs) {
@@ -130,7 +136,8 @@ final class FetchSessionCacheTest {
         int former = begin(1, 0);
         begin(1, 0);
 
-        sessions.begin(request(new FetchMetadata(former, FetchMetadata.INITIAL_EPOCH), 1), 1);
+        sessions.begin(
+                request(new FetchMetadata(former, FetchMetadata.INITIAL_EPOCH), 1), KafkaPrincipal.ANONYMOUS, false, 1);
 
         assertThat(begin(1, 1)).isNotEqualTo(NONE);
         assertThat(isKnown(former, 1, 1)).isFalse();
@@ -205,7 +212,7 @@ final class FetchSessionCacheTest {
     void uses_the_current_size_of_a_session() {
         int grown = begin(1, 0);
         int other = begin(5, 0);
-        sessions.begin(request(new FetchMetadata(grown, 1), 9), TIME_MS + 1);
+        sessions.begin(request(new FetchMetadata(grown, 1), 9), KafkaPrincipal.ANONYMOUS, false, TIME_MS + 1);
         isKnown(other, 1, TIME_MS + 1);
 
         assertThat(begin(6, TIME_MS + 2)).isNotEqualTo(NONE);

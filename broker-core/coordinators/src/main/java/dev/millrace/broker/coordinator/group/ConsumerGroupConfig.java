@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param heartbeatIntervalMs {@code group.consumer.heartbeat.interval.ms}
  * @param assignmentIntervalMs {@code group.consumer.assignment.interval.ms}: the minimum time between two target
  *     assignments (KIP-1263)
+ * @param regexRefreshIntervalMs {@code group.consumer.regex.refresh.interval.ms}: the time after which changed ACLs
+ *     apply to regular expressions
  * @param maxSize {@code group.consumer.max.size}, in members
  * @param assignors {@code group.consumer.assignors}; the first one is the default
  * @param migration {@code group.consumer.migration.policy}
@@ -26,6 +28,7 @@ public record ConsumerGroupConfig(
         Bounded sessionTimeoutMs,
         Bounded heartbeatIntervalMs,
         Bounded assignmentIntervalMs,
+        int regexRefreshIntervalMs,
         int maxSize,
         List<Assignor> assignors,
         Migration migration) {
@@ -36,6 +39,7 @@ public record ConsumerGroupConfig(
             new Bounded(45_000, 45_000, 60_000),
             new Bounded(5_000, 5_000, 15_000),
             new Bounded(1_000, 0, 15_000),
+            600_000,
             Integer.MAX_VALUE,
             List.of(new UniformAssignor(), new RangeAssignor()),
             Migration.BIDIRECTIONAL);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,6 +40,11 @@ final class ConsumerGroupDecision {
     private final GroupConfig config;
     private final long nowMs;
     private final Decision.Builder<GroupEvent> decision = Decision.builder();
+
+    /** Only a heartbeat of the consumer protocol resolves regular expressions: it brings its sender's rights. */
+    private boolean resolves;
+
+    private @Nullable Predicate<String> describable;
 
     ConsumerGroupDecision(ConsumerGroup group, ClusterTopics topics, GroupConfig config, long nowMs) {
         this.group = group.copy();
@@ -163,6 +169,16 @@ final class ConsumerGroupDecision {
     }
 
     /**
+     * Lets {@link #update} match regular expressions against the topics.
+     *
+     * @param visible the topics that the sender may describe; null without an authorizer
+     */
+    void resolveRegexes(@Nullable Predicate<String> visible) {
+        resolves = true;
+        describable = visible;
+    }
+
+    /**
      * Stores the member's new state, brings the group up to date with it, and moves the member towards its target.
      *
      * @param before the member before this request; null for a new one
@@ -218,10 +234,17 @@ final class ConsumerGroupDecision {
 
     private void resolve(String regex) {
         ResolvedRegex former = group.regexes().get(regex);
-        SortedSet<String> matched = TopicRegex.compile(regex).matches(topics.all());
-        if (former == null || !former.topics().equals(matched)) {
+        SortedSet<String> matched =
+                TopicRegex.compile(regex).matches(topics.all(), describable == null ? topic -> true : describable);
+        if (former == null || !former.topics().equals(matched) || isOutdated(former)) {
             record(new RegexResolved(group.id(), regex, new ResolvedRegex(matched, topics.version(), nowMs)));
         }
+    }
+
+    /** Returns whether the ACLs are due to be asked again. */
+    private boolean isOutdated(ResolvedRegex resolved) {
+        return describable != null
+                && nowMs - resolved.resolvedAtMs() >= config.consumer().regexRefreshIntervalMs();
     }
 
     /**
@@ -237,8 +260,9 @@ final class ConsumerGroupDecision {
     }
 
     private void refresh(boolean changed, boolean matters) {
-        boolean due = group.needsMetadataRefresh();
-        if (due) {
+        boolean due = group.needsMetadataRefresh()
+                || (describable != null && group.regexes().values().stream().anyMatch(this::isOutdated));
+        if (due && (resolves || group.regexes().isEmpty())) {
             List.copyOf(group.regexes().keySet()).forEach(this::resolve);
             record(new MetadataRefreshPending(group.id(), false));
         }

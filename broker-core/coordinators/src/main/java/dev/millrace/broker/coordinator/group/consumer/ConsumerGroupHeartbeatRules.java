@@ -93,6 +93,7 @@ final class ConsumerGroupHeartbeatRules {
         ConsumerMember before = admit(request, draft, memberId);
         SortedSet<PartitionId> had =
                 new TreeSet<>(draft.group().current(memberId).assigned().keySet());
+        draft.resolveRegexes(command.describable());
         draft.update(before, member(command, before), owned(request));
         draft.extendSession(memberId);
 

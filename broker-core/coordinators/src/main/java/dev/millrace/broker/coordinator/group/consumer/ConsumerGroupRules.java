@@ -28,7 +28,7 @@ public final class ConsumerGroupRules {
         } else if (command instanceof DescribeConsumerGroups request) {
             return describe.decide(request);
         } else if (command instanceof TopicsChanged change) {
-            return topicsChanged.decide(change, nowMs);
+            return topicsChanged.decide(change);
         } else if (command instanceof ExpireConsumerSession timer) {
             return timers.decide(timer, nowMs);
         } else if (command instanceof ExpireRevocation timer) {

@@ -3,18 +3,14 @@ package dev.millrace.broker.coordinator.group.consumer;
 import dev.millrace.broker.coordinator.group.Group;
 import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.coordinator.group.Groups;
-import dev.millrace.broker.coordinator.group.subscription.ResolvedRegex;
 import dev.millrace.broker.coordinator.group.subscription.TopicRegex;
 import dev.millrace.broker.statemachine.Decision;
-import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 
 /**
- * Decides {@link TopicsChanged}: groups that read the topics look them up again at their next heartbeat. Regular
- * expressions are matched against the changed names only, so the cost grows with the change and not with the cluster.
+ * Decides {@link TopicsChanged}: groups that read the topics look them up again at their next heartbeat. Only that
+ * heartbeat adds a topic to the matches of a regular expression, because this needs the rights of a member.
  */
 final class TopicsChangedRules {
 
@@ -24,12 +20,11 @@ final class TopicsChangedRules {
         this.groups = groups;
     }
 
-    Decision<GroupEvent> decide(TopicsChanged command, long nowMs) {
+    Decision<GroupEvent> decide(TopicsChanged command) {
         Decision.Builder<GroupEvent> decision = Decision.builder();
         for (Group group : groups.all()) {
             if (group instanceof ConsumerGroup consumerGroup && !consumerGroup.needsMetadataRefresh()) {
-                boolean matches = match(consumerGroup, command.names(), nowMs, decision);
-                if (matches || consumerGroup.subscribedTopics().stream().anyMatch(command.names()::contains)) {
+                if (isAffected(consumerGroup, command.names())) {
                     decision.event(new MetadataRefreshPending(group.id(), true));
                 }
             }
@@ -37,41 +32,18 @@ final class TopicsChangedRules {
         return decision.build();
     }
 
-    /** Updates the matches of the group's expressions, and returns whether any changed. */
-    private boolean match(ConsumerGroup group, Set<String> names, long nowMs, Decision.Builder<GroupEvent> decision) {
-        boolean changed = false;
-        for (Map.Entry<String, ResolvedRegex> entry : group.regexes().entrySet()) {
-            SortedSet<String> matched =
-                    rematched(entry.getKey(), entry.getValue().topics(), names);
-            if (!matched.equals(entry.getValue().topics())) {
-                changed = true;
-                decision.event(new RegexResolved(
-                        group.id(),
-                        entry.getKey(),
-                        new ResolvedRegex(matched, groups.topics().version(), nowMs)));
-            }
-        }
-        return changed;
+    private static boolean isAffected(ConsumerGroup group, Set<String> names) {
+        return group.subscribedTopics().stream().anyMatch(names::contains)
+                || group.regexes().keySet().stream().anyMatch(expression -> matchesAny(expression, names));
     }
 
-    private SortedSet<String> rematched(String expression, SortedSet<String> former, Set<String> names) {
-        SortedSet<String> matched = new TreeSet<>(former);
-        TopicRegex regex;
+    private static boolean matchesAny(String expression, Set<String> names) {
         try {
-            regex = TopicRegex.compile(expression);
+            return names.stream().anyMatch(TopicRegex.compile(expression)::matches);
         } catch (InvalidRegularExpression e) {
             // The expression was accepted with a larger stack, or by a version with other limits. One such group must
-            // not
-            // stop the others.
-            return matched;
+            // not stop the others.
+            return false;
         }
-        for (String name : names) {
-            if (groups.topics().named(name) == null) {
-                matched.remove(name);
-            } else if (regex.matches(name)) {
-                matched.add(name);
-            }
-        }
-        return matched;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 
 /** A regular expression for topic names. */
@@ -26,10 +27,10 @@ public record TopicRegex(ClientRegex regex) {
         return regex.matches(topic);
     }
 
-    public SortedSet<String> matches(Collection<ClusterTopics.Topic> topics) {
+    public SortedSet<String> matches(Collection<ClusterTopics.Topic> topics, Predicate<String> describable) {
         SortedSet<String> matched = new TreeSet<>();
         for (ClusterTopics.Topic topic : topics) {
-            if (matches(topic.name())) {
+            if (matches(topic.name()) && describable.test(topic.name())) {
                 matched.add(topic.name());
             }
         }

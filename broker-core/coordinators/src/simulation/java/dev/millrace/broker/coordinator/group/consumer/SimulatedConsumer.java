@@ -108,7 +108,7 @@ final class SimulatedConsumer extends SimulatedClient {
         request.setGroupId(SimulatedClient.GROUP).setMemberId(memberId).setInstanceId(instanceId);
         shard.submit(
                 memberId + " " + request,
-                callback -> new ConsumerGroupHeartbeat(request, (short) 1, "client", "/host", "unused", callback),
+                callback -> new ConsumerGroupHeartbeat(request, (short) 1, "client", "/host", "unused", null, callback),
                 onAnswer);
     }
 

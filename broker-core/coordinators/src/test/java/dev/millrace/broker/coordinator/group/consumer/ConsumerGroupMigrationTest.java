@@ -395,6 +395,7 @@ final class ConsumerGroupMigrationTest {
                 base.sessionTimeoutMs(),
                 base.heartbeatIntervalMs(),
                 base.assignmentIntervalMs(),
+                base.regexRefreshIntervalMs(),
                 base.maxSize(),
                 base.assignors(),
                 policy);

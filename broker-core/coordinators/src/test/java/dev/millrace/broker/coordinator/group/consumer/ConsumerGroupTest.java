@@ -266,6 +266,37 @@ final class ConsumerGroupTest {
         }
 
         @Test
+        void assigns_only_topics_that_the_member_may_describe() {
+            a.mayDescribe("u", "uw").subscribeTo(".*").join();
+            assertThat(a.owned()).isEqualTo("u-0 u-1");
+
+            topics.with("uv", 1).with("uw", 1);
+            host.submit(TestTopics.changed("uv"));
+            host.submit(TestTopics.changed("uw"));
+            assertThat(group().subscribedTopics()).containsExactly("u");
+            settle(a);
+
+            assertThat(a.owned()).isEqualTo("u-0 u-1 uw-0");
+        }
+
+        @Test
+        void applies_changed_rights_after_the_refresh_interval() {
+            a.mayDescribe("u").subscribeTo(".*").join();
+            a.mayDescribe("t");
+            settle(a);
+            assertThat(a.owned()).isEqualTo("u-0 u-1");
+
+            int stepMs = 30_000;
+            for (int ms = 0; ms < ConsumerGroupConfig.DEFAULT.regexRefreshIntervalMs(); ms += stepMs) {
+                host.advance(stepMs);
+                a.heartbeat();
+            }
+            settle(a);
+
+            assertThat(a.owned()).isEqualTo("t-0 t-1 t-2 t-3");
+        }
+
+        @Test
         void notices_created_and_deleted_topics() {
             a.subscribeTo("u.*").join();
             topics.with("uv", 1);
@@ -406,6 +437,7 @@ final class ConsumerGroupTest {
                     new ConsumerGroupConfig.Bounded(1, 1, 1),
                     new ConsumerGroupConfig.Bounded(1, 1, 1),
                     new ConsumerGroupConfig.Bounded(0, 0, 0),
+                    ConsumerGroupConfig.DEFAULT.regexRefreshIntervalMs(),
                     1,
                     ConsumerGroupConfig.assignors(List.of("range")),
                     ConsumerGroupConfig.Migration.BIDIRECTIONAL);

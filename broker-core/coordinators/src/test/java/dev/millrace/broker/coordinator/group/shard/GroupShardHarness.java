@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Hosts one shard with virtual time and a log in memory. */
 public final class GroupShardHarness {
@@ -194,8 +196,14 @@ public final class GroupShardHarness {
     }
 
     public ConsumerGroupHeartbeatResponseData heartbeat(ConsumerGroupHeartbeatRequestData request) {
+        return heartbeat(request, null);
+    }
+
+    public ConsumerGroupHeartbeatResponseData heartbeat(
+            ConsumerGroupHeartbeatRequestData request, @Nullable Predicate<String> describable) {
         RecordedCallback<ConsumerGroupHeartbeatResponseData> callback = new RecordedCallback<>();
-        submit(new ConsumerGroupHeartbeat(request, (short) 1, "client", "/127.0.0.1", uniqueId(), callback));
+        submit(new ConsumerGroupHeartbeat(
+                request, (short) 1, "client", "/127.0.0.1", uniqueId(), describable, callback));
         return callback.answer();
     }
 

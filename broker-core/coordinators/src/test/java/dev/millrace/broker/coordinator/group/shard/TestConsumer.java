@@ -3,12 +3,15 @@ package dev.millrace.broker.coordinator.group.shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** A consumer that behaves like Kafka's: it takes over each assignment, and reports its partitions when they change. */
 public final class TestConsumer {
@@ -27,6 +30,7 @@ public final class TestConsumer {
 
     private boolean tells;
     private boolean stubborn;
+    private @Nullable Predicate<String> describable;
 
     public TestConsumer(GroupShardHarness host, TestTopics topics, String memberId) {
         this.host = host;
@@ -41,6 +45,11 @@ public final class TestConsumer {
 
     public TestConsumer subscribeTo(String regex) {
         joining.setSubscribedTopicNames(null).setSubscribedTopicRegex(regex);
+        return this;
+    }
+
+    public TestConsumer mayDescribe(String... names) {
+        describable = Set.of(names)::contains;
         return this;
     }
 
@@ -97,9 +106,11 @@ public final class TestConsumer {
     }
 
     public ConsumerGroupHeartbeatResponseData send(ConsumerGroupHeartbeatRequestData request) {
-        return host.heartbeat(request.setGroupId(GroupShardHarness.GROUP)
-                .setMemberId(memberId)
-                .setInstanceId(instanceId));
+        return host.heartbeat(
+                request.setGroupId(GroupShardHarness.GROUP)
+                        .setMemberId(memberId)
+                        .setInstanceId(instanceId),
+                describable);
     }
 
     private ConsumerGroupHeartbeatResponseData take(ConsumerGroupHeartbeatResponseData answer) {
