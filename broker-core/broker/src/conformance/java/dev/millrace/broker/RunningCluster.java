@@ -36,12 +36,19 @@ final class RunningCluster implements AutoCloseable {
     private final Path folder;
     private final int voters;
     private final Map<String, String> settings;
+    private final Map<String, ?> login;
     private final int firstPort = FreePorts.firstOf(2 * NODES_MAX);
     private final Map<Integer, Broker> running = new ConcurrentHashMap<>();
     final Admin admin;
 
     /** @param voters the first nodes, which the settings list as controllers; later ones are brokers only */
     RunningCluster(Path folder, int voters, Map<String, String> settings) {
+        this(folder, voters, settings, Map.of());
+    }
+
+    /** @param login the security settings of all clients */
+    RunningCluster(Path folder, int voters, Map<String, String> settings, Map<String, ?> login) {
+        this.login = login;
         this.folder = folder;
         this.voters = voters;
         this.settings = settings;
@@ -171,7 +178,8 @@ final class RunningCluster implements AutoCloseable {
     }
 
     private Map<String, Object> with(Map<String, Object> config) {
-        Map<String, Object> all = new HashMap<>(config);
+        Map<String, Object> all = new HashMap<>(login);
+        all.putAll(config);
         all.put(
                 "bootstrap.servers",
                 IntStream.rangeClosed(1, 3).mapToObj(this::address).toList());

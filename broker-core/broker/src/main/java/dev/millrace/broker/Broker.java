@@ -17,6 +17,7 @@ import dev.millrace.broker.metrics.Totals;
 import dev.millrace.broker.network.ListenerSettings;
 import dev.millrace.broker.network.NetworkServer;
 import dev.millrace.broker.network.PeerClient;
+import dev.millrace.broker.network.TlsListeners;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.statemachine.Loop;
@@ -65,6 +66,7 @@ public final class Broker implements AutoCloseable {
     private final ClientQuotas quotas;
     private final MetricsReporters reporters;
     private final Policies policies;
+    private final TlsListeners tls;
     private final NetworkServer network;
     private final List<Endpoint> advertised;
     private final DataDirectories directories;
@@ -80,8 +82,9 @@ public final class Broker implements AutoCloseable {
         try {
             this.reporters = register(new MetricsReporters(config));
             this.policies = register(new OperatorPolicies(config)).policies();
+            this.tls = register(metrics.add(config.security().openTls()));
             // Bind the ports first: a port in use is the most common error, and nothing has been changed yet.
-            this.network = register(metrics.add(new NetworkServer(config.network(), quotas, fatal)));
+            this.network = register(metrics.add(new NetworkServer(config.network(), tls, quotas, fatal)));
             this.advertised = config.listeners().advertisedFor(network.bind());
             this.directories = register(new DataDirectories(config.directories(), config.metadataLogDir()));
             this.threads = register(new NodeThreads(config.diskThreads(), fatal));
@@ -205,7 +208,7 @@ public final class Broker implements AutoCloseable {
         }
         boolean separate = entry.settings.broker();
         NetworkServer server = separate
-                ? register(metrics.add(new NetworkServer(config.controllerNetwork(), config.quotas(), fatal)))
+                ? register(metrics.add(new NetworkServer(config.controllerNetwork(), tls, config.quotas(), fatal)))
                 : network;
         List<Endpoint> endpoints = separate ? listeners.advertisedFor(server.bind()) : advertised;
         register(server::drain);

@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.metrics.CertificateSeries;
 import dev.millrace.broker.metrics.ControllerSeries;
 import dev.millrace.broker.metrics.EndOffsets;
 import dev.millrace.broker.metrics.MetricSink;
@@ -9,6 +10,7 @@ import dev.millrace.broker.metrics.TopicSeries;
 import dev.millrace.broker.metrics.Totals;
 import dev.millrace.broker.network.NetworkServer;
 import dev.millrace.broker.network.RequestCounter;
+import dev.millrace.broker.network.TlsListeners;
 import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.partition.Traffic;
 import dev.millrace.broker.partition.Traffic.Count;
@@ -24,6 +26,7 @@ final class NodeMetrics {
     /** That of the clients is the first. */
     private final List<NetworkServer> servers = new ArrayList<>();
 
+    private TlsListeners tls = TlsListeners.NONE;
     private @Nullable BrokerServices broker;
     private @Nullable QuorumNode quorum;
 
@@ -36,6 +39,11 @@ final class NodeMetrics {
         return server;
     }
 
+    TlsListeners add(TlsListeners certificates) {
+        tls = certificates;
+        return certificates;
+    }
+
     void add(BrokerServices services) {
         broker = services;
     }
@@ -46,6 +54,7 @@ final class NodeMetrics {
 
     void report(MetricSink sink) {
         RequestSeries.report(servers, sink);
+        CertificateSeries.report(tls, sink);
         if (quorum != null) {
             quorum.report(sink);
         }

@@ -4,6 +4,7 @@ import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.SecuritySettings;
 import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.network.ListenerSettings;
+import dev.millrace.broker.network.TlsListeners;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -29,6 +31,7 @@ final class NodeSecurity {
     private final Map<String, ListenerSettings> secured = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
     private final Listeners listeners;
+    private final boolean inCluster;
     private final SecuritySettings checked;
 
     /**
@@ -42,6 +45,7 @@ final class NodeSecurity {
             Listeners listeners,
             @Nullable Listeners ofController) {
         this.listeners = listeners;
+        this.inCluster = cluster != null;
         opened.addAll(listeners.bound());
         if (ofController != null && !ofController.equals(listeners)) {
             opened.addAll(ofController.bound());
@@ -84,6 +88,18 @@ final class NodeSecurity {
     /** Returns the settings of each listener that has security, by name. */
     Map<String, ListenerSettings> secured() {
         return Map.copyOf(secured);
+    }
+
+    /**
+     * Reads the certificates.
+     *
+     * @throws ConfigException with one line for the user
+     */
+    TlsListeners openTls() {
+        return new TlsListeners(
+                secured.values(),
+                opened.stream().map(Endpoint::listener).collect(Collectors.toSet()),
+                inCluster ? listeners.interBroker() : null);
     }
 
     /** Returns the settings for connections to controllers; null if they are plain. */

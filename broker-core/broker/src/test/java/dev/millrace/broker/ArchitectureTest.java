@@ -60,6 +60,7 @@ class ArchitectureTest {
             "",
             ".metrics",
             ".network",
+            ".tls",
             ".membership",
             ".replication",
             ".request.controller",

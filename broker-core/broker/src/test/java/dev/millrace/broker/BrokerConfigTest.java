@@ -257,7 +257,6 @@ class BrokerConfigTest {
                 "listeners=9092 | listeners=9092: expected NAME://HOST:PORT",
                 "listeners=PLAINTEXT://:99999 | listeners=PLAINTEXT://:99999: expected a port from 0 to 65535",
                 "listeners=FAST://:9092 | listeners=FAST://:9092: listener.security.protocol.map has no FAST",
-                "listeners=SSL://:9092 | listeners: SSL is SSL, which is not supported yet; expected PLAINTEXT",
                 "listeners=CONTROLLER://:9093 | listeners=CONTROLLER://:9093: expected a listener for clients besides the controller's, such as PLAINTEXT://:9092",
                 "listeners=PLAINTEXT://:9092,CONTROLLER://:9092 | listeners: two listeners use the address :9092; give each its own port",
                 "listeners=PLAINTEXT://:9092,PLAINTEXT://:9093 | listeners=PLAINTEXT://:9093: two listeners are named PLAINTEXT",

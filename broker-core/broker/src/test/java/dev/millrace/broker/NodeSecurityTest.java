@@ -29,9 +29,11 @@ class NodeSecurityTest {
             value = {
                 "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
                 BROKER + "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
-                "listener.name.plaintext.principal.builder.class=a.B | listener.name.plaintext.principal.builder.class is set",
-                BROKER
-                        + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL | listeners: CONTROLLER is SSL",
+                "listeners=SSL://:1;listener.name.SSL.ssl.client.auth=required | listener.name.SSL.ssl.client.auth names no listener",
+                "listeners=SSL://:1;listener.name.outer.ssl.client.auth=required | listener.name.outer.ssl.client.auth names no listener",
+                "listeners=SSL://:1;listener.name.ssl.ssl.client.auth=true | listener.name.ssl.ssl.client.auth=true: expected",
+                "listeners=SSL://:1;listener.name.ssl.ssl.client.aut=required"
+                        + " | Unknown setting listener.name.ssl.ssl.client.aut. Did you mean listener.name.ssl.ssl.client.auth?",
                 BROKER + "inter.broker.listener.name=PLAINTEXT;security.inter.broker.protocol=SSL"
                         + " | security.inter.broker.protocol=SSL: brokers connect to the listener PLAINTEXT, which is PLAINTEXT",
             })

@@ -23,7 +23,7 @@ public final class SecuritySettings {
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
 
     /** The protocols that listeners and connections between nodes can have. */
-    private static final Set<SecurityProtocol> PROTOCOLS = EnumSet.of(SecurityProtocol.PLAINTEXT);
+    private static final Set<SecurityProtocol> PROTOCOLS = EnumSet.of(SecurityProtocol.PLAINTEXT, SecurityProtocol.SSL);
 
     /** @param applies whether Kafka would act on the value with these listeners */
     private record Unenforced(String name, BiPredicate<String, SecuritySettings> applies, String reason) {}
@@ -33,10 +33,6 @@ public final class SecuritySettings {
                     "authorizer.class.name",
                     (value, node) -> true,
                     "this node would ignore ACLs and admit every request; remove the setting, or keep Apache Kafka"),
-            new Unenforced(
-                    PRINCIPAL_BUILDER,
-                    (value, node) -> !value.equals(DEFAULT_PRINCIPAL_BUILDER),
-                    "this node would not call the class; remove the setting, or keep Apache Kafka"),
             new Unenforced(
                     "delegation.token.secret.key",
                     (value, node) -> node.listeners.values().stream().anyMatch(SecuritySettings::usesSasl),
@@ -77,15 +73,14 @@ public final class SecuritySettings {
 
     private static void requireSupported(String listener, SecurityProtocol protocol) {
         if (!PROTOCOLS.contains(protocol)) {
-            throw new ConfigException(
-                    "listeners: " + listener + " is " + protocol + ", which is not supported yet; expected PLAINTEXT");
+            throw new ConfigException("listeners: " + listener + " is " + protocol
+                    + ", which is not supported yet; expected PLAINTEXT or SSL");
         }
     }
 
     private void requireEnforced(String name, String value) {
-        String general = name.equals(PRINCIPAL_BUILDER) || !name.endsWith(PRINCIPAL_BUILDER) ? name : PRINCIPAL_BUILDER;
         for (Unenforced row : UNENFORCED) {
-            if (row.name().equals(general) && !value.isEmpty() && row.applies().test(value, this)) {
+            if (row.name().equals(name) && !value.isEmpty() && row.applies().test(value, this)) {
                 throw new ConfigException(name + " is set, but " + row.reason());
             }
         }

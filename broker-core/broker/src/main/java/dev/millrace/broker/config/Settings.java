@@ -22,8 +22,13 @@ public final class Settings {
             List.of("listener.name.", "config.providers.", "metrics.context.");
 
     /** Settings that name plugin classes. Plugins can define settings of any name. */
-    private static final List<String> PLUGINS =
-            List.of("metric.reporters", "create.topic.policy.class.name", "alter.config.policy.class.name");
+    private static final List<String> PLUGINS = List.of(
+            "metric.reporters",
+            "create.topic.policy.class.name",
+            "alter.config.policy.class.name",
+            "principal.builder.class",
+            "ssl.engine.factory.class",
+            "security.providers");
 
     private final Map<String, String> configured = new TreeMap<>();
     private final Map<String, String> defaults;

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,6 +98,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     ApiRequest.Peer peer() {
         return peer;
+    }
+
+    /** Sets the principal of a connection without SASL, before its first request. */
+    void identify(KafkaPrincipal principal) {
+        peer = peer.with(principal);
     }
 
     /** Returns the time of the last traffic, by {@link System#nanoTime}. Any thread. */

@@ -30,6 +30,7 @@ final class FrameReader {
     private final ArrayDeque<ByteBuf> received = new ArrayDeque<>(2);
 
     private long bytesReceived;
+    private int bytesEncrypted;
     private long memoryFree = Long.MAX_VALUE;
     private int size;
     private int sizeBytesRead;
@@ -47,6 +48,11 @@ final class FrameReader {
     /** Sets the free request memory, which bounds how far a partial frame's buffer may grow ahead of its data. */
     void setMemoryFree(long bytes) {
         memoryFree = bytes;
+    }
+
+    /** Sets the size of an incomplete TLS record, which counts as a part of the next frame. */
+    void setBytesEncrypted(int bytes) {
+        bytesEncrypted = bytes;
     }
 
     /**
@@ -112,12 +118,12 @@ final class FrameReader {
 
     /** Returns whether part of a frame has been received. */
     boolean hasPartialFrame() {
-        return sizeBytesRead > 0 || !received.isEmpty();
+        return sizeBytesRead > 0 || !received.isEmpty() || bytesEncrypted > 0;
     }
 
     /** Returns the memory held by bytes that are not yet part of a complete frame. */
     long bytesHeld() {
-        return bytesReceived + (partial == null ? 0 : partial.capacity());
+        return bytesEncrypted + bytesReceived + (partial == null ? 0 : partial.capacity());
     }
 
     private void readSize(ByteBuf from) {

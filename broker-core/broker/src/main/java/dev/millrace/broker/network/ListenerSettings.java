@@ -5,14 +5,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.network.ChannelBuilders;
+import org.apache.kafka.common.security.auth.AuthenticationContext;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.kerberos.KerberosShortNamer;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +96,37 @@ public final class ListenerSettings {
             configs.put(BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG, "none");
         }
         return configs;
+    }
+
+    /** @throws ConfigException if the principal builder can't be made */
+    void checkPrincipalBuilder() {
+        try {
+            closeIfNeeded(newPrincipalBuilder());
+        } catch (KafkaException | IllegalArgumentException e) {
+            throw new ConfigException("listener " + name + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the principal of a connection without SASL. Each gets a builder of its own, as in Kafka.
+     *
+     * @throws KafkaException if no rule matches, or the builder fails
+     */
+    KafkaPrincipal principalOf(AuthenticationContext connection) {
+        KafkaPrincipalBuilder builder = newPrincipalBuilder();
+        try {
+            return Objects.requireNonNull(builder.build(connection), "it has returned null");
+        } catch (RuntimeException | LinkageError e) {
+            throw new KafkaException("the principal builder has failed: " + e.getMessage(), e);
+        } finally {
+            closeIfNeeded(builder);
+        }
+    }
+
+    private static void closeIfNeeded(KafkaPrincipalBuilder builder) {
+        if (builder instanceof AutoCloseable closeable) {
+            Utils.closeQuietly(closeable, "principal builder");
+        }
     }
 
     /** Creates the principal.builder.class, with the rules that map a certificate's subject to a name. */

@@ -3,7 +3,9 @@ package dev.millrace.broker.network;
 import dev.millrace.broker.log.segment.LogSlice;
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /** Transfers a slice of the log to a socket. Releases the slice when it was written or can't be written. */
@@ -44,6 +46,15 @@ final class LogSliceRegion extends AbstractReferenceCounted implements FileRegio
             transferred += written;
         }
         return written;
+    }
+
+    /** Copies the next bytes, for a connection that must encrypt them. Returns whether all are copied. */
+    boolean copyTo(ByteBuffer target) throws IOException {
+        transferred += Math.max(0, slice.read(target, (int) transferred));
+        if (transferred < count() && target.hasRemaining()) {
+            throw new EOFException("A segment file ends within the records of a response");
+        }
+        return transferred == count();
     }
 
     @Override

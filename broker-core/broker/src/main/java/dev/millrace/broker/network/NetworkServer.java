@@ -26,8 +26,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.PlaintextAuthenticationContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ public final class NetworkServer implements AutoCloseable {
     private static final int PAGE_BYTES = 8192;
 
     private final NetworkConfig config;
+    private final TlsListeners tls;
     private final ClientQuotas quotas;
     private final FatalErrorHandler fatal;
     private final EventLoopGroup loops;
@@ -58,8 +61,9 @@ public final class NetworkServer implements AutoCloseable {
     /** Null until {@link #start}. */
     private volatile @Nullable ApiHandlers table;
 
-    public NetworkServer(NetworkConfig config, ClientQuotas quotas, FatalErrorHandler fatal) {
+    public NetworkServer(NetworkConfig config, TlsListeners tls, ClientQuotas quotas, FatalErrorHandler fatal) {
         this.config = config;
+        this.tls = tls;
         this.quotas = quotas;
         this.fatal = fatal;
         this.loops = new MultiThreadIoEventLoopGroup(config.threads(), new LoopThreads(), NioIoHandler.newFactory());
@@ -147,7 +151,7 @@ public final class NetworkServer implements AutoCloseable {
      * @param security null if that listener has none
      */
     public PeerClient newClient(String clientId, @Nullable ListenerSettings security) {
-        return new PeerClient(clientId, security, loops, allocator, fatal);
+        return new PeerClient(clientId, security, tls.of(security), loops, allocator, fatal);
     }
 
     /** Returns the number of open connections by listener. */
@@ -180,10 +184,27 @@ public final class NetworkServer implements AutoCloseable {
     private void onAccepted(SocketChannel channel, Endpoint listener) {
         ApiRequest.Peer peer = peer(channel, listener);
         FrameReader frames = new FrameReader(config.requestBytesMax(), channel.alloc());
-        // A security protocol adds its handlers before this one, and then reads into its own buffers.
-        channel.config().setRecvByteBufAllocator(new ReceiveBuffers(connections.requestMemory(), frames));
-        channel.pipeline()
-                .addLast(new Connection(peer, config, Objects.requireNonNull(table), quotas, connections, frames));
+        Connection connection =
+                new Connection(peer, config, Objects.requireNonNull(table), quotas, connections, frames);
+        channel.pipeline().addLast(connection);
+        ListenerSettings security = config.secured().get(listener.listener());
+        ListenerTls listenerTls = tls.of(security);
+        if (listenerTls != null) {
+            listenerTls.secure(channel, connection, frames, connections);
+        } else if (security != null && !security.usesSasl()) {
+            identify(connection, security);
+        }
+        ReceiveBuffers.install(channel, connections.requestMemory(), frames);
+    }
+
+    /** Asks the principal.builder.class of a plaintext listener. */
+    private static void identify(Connection connection, ListenerSettings listener) {
+        try {
+            connection.identify(listener.principalOf(
+                    new PlaintextAuthenticationContext(connection.peer().address(), listener.name())));
+        } catch (KafkaException e) {
+            connection.closeFor(String.valueOf(e.getMessage()));
+        }
     }
 
     private ApiRequest.Peer peer(SocketChannel channel, Endpoint listener) {

@@ -7,6 +7,7 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import dev.millrace.broker.thread.FatalErrorHandler;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -45,8 +46,8 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
 
     private final String clientId;
 
-    /** Null if the other nodes' listener has none. */
-    final @Nullable ListenerSettings security;
+    /** Null if the other nodes' listener has no TLS. */
+    private final @Nullable ListenerTls tls;
 
     private final FatalErrorHandler fatal;
     private final Bootstrap bootstrap;
@@ -62,11 +63,12 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
     PeerClient(
             String clientId,
             @Nullable ListenerSettings security,
+            @Nullable ListenerTls tls,
             EventLoopGroup loops,
             ByteBufAllocator allocator,
             FatalErrorHandler fatal) {
         this.clientId = clientId;
-        this.security = security;
+        this.tls = tls;
         this.fatal = fatal;
         this.loops = loops;
         this.bootstrap = new Bootstrap()
@@ -188,10 +190,12 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
         private PeerConnection connect() {
             PeerConnection connection = new PeerConnection(clientId, address, this::dispatch, fatal);
             connections.add(connection);
+            ChannelHandler handler =
+                    tls == null ? connection : tls.before(connection, destination.host(), destination.port());
             resolver.execute(() -> {
                 InetSocketAddress resolved = new InetSocketAddress(destination.host(), destination.port());
                 if (!closed) {
-                    loop.execute(() -> connection.connect(bootstrap.clone(loop), resolved));
+                    loop.execute(() -> connection.connect(bootstrap.clone(loop), handler, resolved));
                 }
             });
             return connection;

@@ -6,6 +6,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
@@ -63,14 +64,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return call == other;
     }
 
-    void connect(Bootstrap bootstrap, InetSocketAddress remote) {
+    /** @param handler this connection, behind TLS if the listener has it */
+    void connect(Bootstrap bootstrap, ChannelHandler handler, InetSocketAddress remote) {
         if (remote.isUnresolved()) {
             close(new NetworkException("The host name of " + address + " can't be resolved."));
         }
         if (closed) {
             return;
         }
-        ChannelFuture connecting = bootstrap.handler(this).connect(remote);
+        ChannelFuture connecting = bootstrap.handler(handler).connect(remote);
         channel = connecting.channel();
         connecting.addListener(result -> {
             Throwable cause = result.cause();
@@ -87,9 +89,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext context) {
         frames = new FrameReader(RESPONSE_BYTES_MAX, context.alloc());
         // The requests bound the size of their responses, so these need no budget.
-        context.channel()
-                .config()
-                .setRecvByteBufAllocator(new ReceiveBuffers(new RequestMemory(Long.MAX_VALUE), frames));
+        ReceiveBuffers.install(context.channel(), new RequestMemory(Long.MAX_VALUE), frames);
         write(new ApiVersionsRequest.Builder().build(API_VERSIONS_VERSION));
     }
 

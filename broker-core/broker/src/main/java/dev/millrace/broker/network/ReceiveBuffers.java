@@ -3,7 +3,9 @@ package dev.millrace.broker.network;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the buffer and size of each read from a socket. The rest of a partial frame is read directly into the frame's
@@ -15,11 +17,17 @@ final class ReceiveBuffers implements RecvByteBufAllocator {
     private static final int SCARCE_READ_BYTES = 512;
 
     private final RequestMemory memory;
-    private final FrameReader frames;
+    private final @Nullable FrameReader frames;
     private final RecvByteBufAllocator fallback = new AdaptiveRecvByteBufAllocator();
 
-    /** @param frames the connection's frame reader; no handler may transform the bytes before it */
-    ReceiveBuffers(RequestMemory memory, FrameReader frames) {
+    /** Sets the buffers of a channel whose pipeline is complete. Encrypted bytes never go into a frame's buffer. */
+    static void install(Channel channel, RequestMemory memory, FrameReader frames) {
+        boolean isPlain = channel.pipeline().get(TlsHandler.NAME) == null;
+        channel.config().setRecvByteBufAllocator(new ReceiveBuffers(memory, isPlain ? frames : null));
+    }
+
+    /** @param frames the connection's frame reader; null if a handler transforms the bytes before it */
+    ReceiveBuffers(RequestMemory memory, @Nullable FrameReader frames) {
         this.memory = memory;
         this.frames = frames;
     }
@@ -32,7 +40,7 @@ final class ReceiveBuffers implements RecvByteBufAllocator {
             public ByteBuf allocate(ByteBufAllocator allocator) {
                 return AllocationFailedException.allocate(() -> {
                     boolean scarce = memory.isScarce();
-                    ByteBuf partialFrame = frames.nextReadBuffer(!scarce);
+                    ByteBuf partialFrame = frames == null ? null : frames.nextReadBuffer(!scarce);
                     if (partialFrame != null) {
                         return partialFrame;
                     }

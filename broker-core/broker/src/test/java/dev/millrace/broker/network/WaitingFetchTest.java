@@ -50,7 +50,7 @@ class WaitingFetchTest {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final List<Throwable> fatal = new ArrayList<>();
     private final NetworkServer server =
-            new NetworkServer(config(), new ClientQuotas(11, 1), (owner, e) -> fatal.add(e));
+            new NetworkServer(config(), TlsListeners.NONE, new ClientQuotas(11, 1), (owner, e) -> fatal.add(e));
     private final int port = server.bind().get(0).port();
     private final Socket client;
     private final Socket onOtherLoop;

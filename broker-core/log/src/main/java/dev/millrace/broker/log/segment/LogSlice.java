@@ -31,7 +31,12 @@ public interface LogSlice extends BaseRecords, AutoCloseable {
      *
      * @return the number of bytes copied; fewer than requested only if the file is damaged
      */
-    int read(ByteBuffer target) throws IOException;
+    default int read(ByteBuffer target) throws IOException {
+        return read(target, 0);
+    }
+
+    /** Like {@link #read(ByteBuffer)}, but starts at {@code position} of the slice. */
+    int read(ByteBuffer target, int position) throws IOException;
 
     /** Releases the segment files. Idempotent. */
     @Override

@@ -57,15 +57,15 @@ public final class SegmentSlice implements LogSlice {
     }
 
     @Override
-    public int read(ByteBuffer target) throws IOException {
+    public int read(ByteBuffer target, int from) throws IOException {
         requireOpen();
         if (files == null) {
             return 0;
         }
         int limit = target.limit();
-        target.limit(target.position() + Math.min(target.remaining(), sizeInBytes));
+        target.limit(target.position() + Math.min(target.remaining(), sizeInBytes - from));
         try {
-            return files.log().read(target, position);
+            return files.log().read(target, (long) position + from);
         } finally {
             target.limit(limit);
         }

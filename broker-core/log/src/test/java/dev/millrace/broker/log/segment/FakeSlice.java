@@ -45,14 +45,14 @@ public final class FakeSlice implements LogSlice {
     }
 
     @Override
-    public int read(ByteBuffer target) throws IOException {
+    public int read(ByteBuffer target, int position) throws IOException {
         if (failure != null) {
             throw failure;
         }
-        byte[] bytes = new byte[inFile];
+        byte[] bytes = new byte[Math.min(target.remaining(), inFile - position)];
         Arrays.fill(bytes, (byte) size);
         target.put(bytes);
-        return inFile;
+        return bytes.length;
     }
 
     @Override

@@ -1,0 +1,71 @@
+package dev.millrace.broker.network;
+
+import dev.millrace.broker.tls.ReloadingSslFactory;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.network.ConnectionMode;
+import org.jspecify.annotations.Nullable;
+
+/** Owns the certificates of all listeners that a node opens or connects to. Any thread. */
+public final class TlsListeners implements AutoCloseable {
+
+    public static final TlsListeners NONE = new TlsListeners(Set.of(), Set.of(), null);
+
+    private final Map<String, ListenerTls> byName = new TreeMap<>();
+
+    /**
+     * Reads the key stores and trust stores, and tries the principal builders.
+     *
+     * @param opened the names of the listeners that this node serves
+     * @param interBroker the listener on which this node and other brokers connect to each other; null if there is none
+     * @throws ConfigException with one line for the user
+     */
+    public TlsListeners(Collection<ListenerSettings> secured, Set<String> opened, @Nullable String interBroker) {
+        try {
+            for (ListenerSettings listener : secured) {
+                listener.checkPrincipalBuilder();
+                if (listener.usesTls()) {
+                    ReloadingSslFactory certificates = new ReloadingSslFactory(
+                            "listener " + listener.name(),
+                            opened.contains(listener.name()) ? ConnectionMode.SERVER : ConnectionMode.CLIENT,
+                            listener.configs(),
+                            listener.name().equals(interBroker));
+                    byName.put(listener.name(), new ListenerTls(listener, certificates));
+                }
+            }
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Returns null for a listener without TLS. */
+    @Nullable
+    ListenerTls of(@Nullable ListenerSettings listener) {
+        return listener == null || !listener.usesTls() ? null : Objects.requireNonNull(byName.get(listener.name()));
+    }
+
+    /** Returns when the certificate of each listener expires. */
+    public Map<String, Instant> expiries() {
+        Map<String, Instant> expiries = new TreeMap<>();
+        byName.forEach((name, listener) -> {
+            Instant expiry = listener.certificates().expiry();
+            if (expiry != null) {
+                expiries.put(name, expiry);
+            }
+        });
+        return expiries;
+    }
+
+    @Override
+    public void close() {
+        for (ListenerTls listener : byName.values()) {
+            listener.close();
+        }
+    }
+}
