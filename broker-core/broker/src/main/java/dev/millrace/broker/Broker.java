@@ -212,6 +212,7 @@ public final class Broker implements AutoCloseable {
                 : network;
         List<Endpoint> endpoints = separate ? listeners.advertisedFor(server.bind()) : advertised;
         register(server::drain);
+        server.readUsersFrom(() -> entry.image);
         server.start(entry.controllerHandlers());
         return endpoints;
     }
@@ -237,6 +238,7 @@ public final class Broker implements AutoCloseable {
         unusable.forEach((path, cause) -> services.partitions.failLogDir(
                 environment.logDirs().get(config.logDirs().indexOf(path)), cause));
         metrics.add(services);
+        network.readUsersFrom(services.metadata::image);
         services.metadata.subscribe(
                 new DynamicSettings(config, network, quotas, services.partitions, threads.diskPool));
     }

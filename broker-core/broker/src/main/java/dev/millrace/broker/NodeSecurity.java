@@ -68,12 +68,19 @@ final class NodeSecurity {
         this.checked = new SecuritySettings(settings, used, known.keySet());
         used.forEach((name, protocol) -> {
             if (checked.isSecured(name)) {
-                secured.put(
-                        name,
-                        new ListenerSettings(
-                                name, protocol, listeners.ofController().contains(name), settings.configured()));
+                secured.put(name, new ListenerSettings(name, protocol, peersOf(name, cluster), settings.configured()));
             }
         });
+    }
+
+    private ListenerSettings.Peers peersOf(String listener, @Nullable ClusterSettings cluster) {
+        if (cluster == null) {
+            return ListenerSettings.Peers.NONE;
+        }
+        if (listeners.ofController().indexOf(listener) == 0) {
+            return ListenerSettings.Peers.QUORUM;
+        }
+        return listener.equals(listeners.interBroker()) ? ListenerSettings.Peers.BROKERS : ListenerSettings.Peers.NONE;
     }
 
     private void requireProtocol(Settings settings, String interBroker) {

@@ -5,9 +5,13 @@ import dev.millrace.broker.membership.QuorumDiscovery;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.quorum.MetadataDirectory;
 import dev.millrace.broker.peer.PeerNetwork;
+import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.controller.ControllerApis;
+import dev.millrace.broker.request.security.SecurityApis;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigException;
@@ -32,7 +36,9 @@ final class QuorumEntry {
     }
 
     ApiHandlers controllerHandlers() {
-        return new ApiHandlers(apis.handlers(), new FinalizedFeatures(() -> image));
+        List<ApiHandler<?, ?>> handlers = new ArrayList<>(apis.handlers());
+        handlers.addAll(SecurityApis.saslHandlers());
+        return new ApiHandlers(handlers, new FinalizedFeatures(() -> image));
     }
 
     /** @param clusterId from the node's directories; null if they are new */

@@ -61,6 +61,8 @@ class ArchitectureTest {
             ".metrics",
             ".network",
             ".tls",
+            ".sasl",
+            ".login",
             ".membership",
             ".replication",
             ".request.controller",

@@ -1,6 +1,5 @@
 package dev.millrace.broker.config;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,9 +20,6 @@ public final class SecuritySettings {
     private static final String PRINCIPAL_BUILDER = "principal.builder.class";
     private static final String DEFAULT_PRINCIPAL_BUILDER =
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
-
-    /** The protocols that listeners and connections between nodes can have. */
-    private static final Set<SecurityProtocol> PROTOCOLS = EnumSet.of(SecurityProtocol.PLAINTEXT, SecurityProtocol.SSL);
 
     /** @param applies whether Kafka would act on the value with these listeners */
     private record Unenforced(String name, BiPredicate<String, SecuritySettings> applies, String reason) {}
@@ -51,7 +47,6 @@ public final class SecuritySettings {
     public SecuritySettings(Settings settings, Map<String, SecurityProtocol> listeners, Set<String> known) {
         this.settings = settings;
         this.listeners = listeners;
-        listeners.forEach(SecuritySettings::requireSupported);
         settings.configured().forEach(this::requireEnforced);
         if (listeners.values().stream().anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT)) {
             settings.configured().forEach((name, value) -> requireUnderstood(name, value, known));
@@ -69,13 +64,6 @@ public final class SecuritySettings {
     /** Returns the beginning of the settings that apply to one listener only. */
     public static String prefixOf(String listener) {
         return LISTENER_PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
-    }
-
-    private static void requireSupported(String listener, SecurityProtocol protocol) {
-        if (!PROTOCOLS.contains(protocol)) {
-            throw new ConfigException("listeners: " + listener + " is " + protocol
-                    + ", which is not supported yet; expected PLAINTEXT or SSL");
-        }
     }
 
     private void requireEnforced(String name, String value) {
@@ -155,6 +143,14 @@ public final class SecuritySettings {
         return name.equals(PRINCIPAL_BUILDER)
                 || name.equals("security.providers")
                 || name.startsWith("config.providers")
-                || (usesTls(protocol) && name.startsWith("ssl."));
+                || (usesTls(protocol) && name.startsWith("ssl."))
+                || (usesSasl(protocol) && isAboutSasl(name));
+    }
+
+    /** A JAAS entry counts only with the prefix of its mechanism. */
+    private static boolean isAboutSasl(String name) {
+        return (name.contains("sasl.") && !name.equals("sasl.jaas.config") && !name.contains("sasl.kerberos."))
+                || name.endsWith("connections.max.reauth.ms")
+                || name.equals("connection.failed.authentication.delay.ms");
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.config.SecuritySettings;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
@@ -40,7 +41,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** Replaced when ApiVersions reports the client's software. */
+    /** Replaced when ApiVersions reports the client's software, and by a login. */
     private ApiRequest.Peer peer;
 
     private final IdleTimeout idleTimeout;
@@ -53,6 +54,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameReader frames;
     private final ConnectionMemory memory;
     private final StalledRequestTimeout stalledRequest;
+    private final int requestBytesMax;
     private final int structuredBytesMax;
     private final ConnectionBackpressure backpressure;
 
@@ -61,6 +63,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @SuppressWarnings("NullAway.Init") // set in handlerAdded, before any other callback
     private ResponseQueue responses;
+
+    /** Sees every frame before the handlers do; null on a listener without SASL. */
+    private @Nullable ConnectionLogin login;
 
     /** A request that must wait until earlier requests are answered. */
     private @Nullable ByteBuf deferred;
@@ -92,6 +97,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.frames = frames;
         this.memory = new ConnectionMemory(all.requestMemory(), this::onMemoryFree);
         this.stalledRequest = new StalledRequestTimeout(this, memory);
+        this.requestBytesMax = config.requestBytesMax();
         this.structuredBytesMax = config.structuredBytesMax();
         this.backpressure = new ConnectionBackpressure(all.requestMemory(), all.unsentResponses());
     }
@@ -114,6 +120,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
         responses = new ResponseQueue(this, ctx);
+        if (SecuritySettings.usesSasl(peer.protocol())) {
+            ListenerLogins logins = all.loginsOf(peer.listener());
+            login = new ConnectionLogin(this, ctx, logins, table);
+            memory.moveTo(logins.memory);
+            frames.limit(logins.frameBytesMax, "sasl.server.max.receive.size");
+        }
     }
 
     @Override
@@ -124,6 +136,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         idleTimeout.start(ctx.channel());
+        if (login != null) {
+            login.awaitMessage();
+        }
         ctx.read();
     }
 
@@ -131,6 +146,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext ctx) {
         closed = true;
         idleTimeout.stop();
+        if (login != null) {
+            login.onClosed();
+        }
         frames.close();
         if (deferred != null) {
             deferred.release();
@@ -188,12 +206,36 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isFull() {
-        return draining || throttle.isMuted() || backpressure.isFull();
+        return draining || throttle.isMuted() || backpressure.isFull() || (login != null && login.isBusy());
     }
 
     private void updateMemory() {
-        memory.set(
-                frames.bytesHeld() + backpressure.requestBytes() + (deferred == null ? 0 : deferred.readableBytes()));
+        memory.set(frames.bytesHeld()
+                + backpressure.requestBytes()
+                + (deferred == null ? 0 : deferred.readableBytes())
+                + (login == null ? 0 : login.bytesHeld()));
+    }
+
+    void onSoftware(ApiRequest.Software software) {
+        peer = peer.with(software);
+    }
+
+    /** Lifts the limits for connections that have not logged in. */
+    void onLoggedIn(KafkaPrincipal principal) {
+        peer = peer.with(principal);
+        memory.moveTo(all.requestMemory());
+        frames.limit(requestBytesMax, FrameReader.REQUEST_LIMIT);
+    }
+
+    /** A message of the login has arrived; it holds memory until {@link #onLoginAnswered}. */
+    void onLoginMessage() {
+        memory.onRequestComplete(this);
+    }
+
+    void onLoginAnswered() {
+        updateMemory();
+        memory.onReleased(this);
+        resumeIfPaused();
     }
 
     /** Handles buffered requests, then reads from the socket, as far as the limits allow. */
@@ -250,7 +292,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     deferred = frame;
                     return;
                 }
-                handle(frame);
+                if (login == null || login.admits(frame)) {
+                    handle(frame);
+                }
             }
         } catch (ApiException e) {
             closeFor(String.valueOf(e.getMessage()));
@@ -273,7 +317,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         backpressure.onRequest(inFlight.bytesHeld());
         memory.onRequestComplete(inFlight);
         if (request.body() instanceof ApiVersionsRequest apiVersions) {
-            peer = peer.with(ApiRequest.Software.of(apiVersions));
+            onSoftware(ApiRequest.Software.of(apiVersions));
         }
         if (quotas.isEmpty()) {
             table.dispatch(new ApiRequest<>(request.header(), request.body(), peer), inFlight);
@@ -354,7 +398,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** @param otherwise runs instead if the loop has stopped, which also closed the connection */
-    private void onLoop(Runnable task, Runnable otherwise) {
+    void onLoop(Runnable task, Runnable otherwise) {
         if (context.executor().inEventLoop()) {
             task.run();
             return;

@@ -11,8 +11,8 @@ final class ConnectionMemory {
     /** Minimum progress of such a request per interval. */
     static final int BYTES_IN_STALL_MS_MIN = 16 << 10;
 
-    private final RequestMemory memory;
     private final RequestMemory.Reader reader;
+    private RequestMemory memory;
     private long bytes;
     private long bytesReceived;
     private @Nullable Object overdraftRequest;
@@ -29,6 +29,16 @@ final class ConnectionMemory {
             bytes = bytesNow;
             memory.change(change);
         }
+    }
+
+    /** Counts the connection's bytes in another budget from now on. */
+    void moveTo(RequestMemory other) {
+        long held = bytes;
+        set(0);
+        leave();
+        overdraftRequest = null;
+        memory = other;
+        set(held);
     }
 
     void onReceived(int count) {

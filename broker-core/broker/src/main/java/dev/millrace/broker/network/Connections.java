@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,7 @@ final class Connections {
     private final ConnectionLimiter limiter;
     private final Set<Connection> open = new HashSet<>();
     private final Map<String, ListenerRequests> requests = new ConcurrentHashMap<>();
+    private final Map<String, ListenerLogins> logins = new ConcurrentHashMap<>();
 
     /** Callbacks of listeners that wait for a free place. */
     private final List<Runnable> roomCallbacks = new ArrayList<>();
@@ -179,6 +181,15 @@ final class Connections {
             }
             notifyAll();
         }
+    }
+
+    /** Returns the logins of each SASL listener, by its name. The server adds them before it admits connections. */
+    Map<String, ListenerLogins> logins() {
+        return logins;
+    }
+
+    ListenerLogins loginsOf(String listener) {
+        return Objects.requireNonNull(logins.get(listener), listener);
     }
 
     ListenerRequests requestsOf(String listener) {

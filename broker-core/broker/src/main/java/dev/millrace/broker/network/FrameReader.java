@@ -25,10 +25,13 @@ final class FrameReader {
     private static final int FIRST_ALLOCATION_BYTES_MIN = 1 << 10;
     private static final int FREE_MEMORY_PARTS = 16;
 
-    private final int frameBytesMax;
+    static final String REQUEST_LIMIT = "socket.request.max.bytes or the memory for requests";
+
     private final ByteBufAllocator allocator;
     private final ArrayDeque<ByteBuf> received = new ArrayDeque<>(2);
 
+    private int frameBytesMax;
+    private String limitName = REQUEST_LIMIT;
     private long bytesReceived;
     private int bytesEncrypted;
     private long memoryFree = Long.MAX_VALUE;
@@ -43,6 +46,12 @@ final class FrameReader {
     FrameReader(int frameBytesMax, ByteBufAllocator allocator) {
         this.frameBytesMax = frameBytesMax;
         this.allocator = allocator;
+    }
+
+    /** Changes the maximum size of the following frames. */
+    void limit(int bytesMax, String setting) {
+        frameBytesMax = bytesMax;
+        limitName = setting;
     }
 
     /** Sets the free request memory, which bounds how far a partial frame's buffer may grow ahead of its data. */
@@ -133,8 +142,8 @@ final class FrameReader {
         }
         // Checked on every call: next() can be called again before the connection closes.
         if (sizeBytesRead == Integer.BYTES && (size < 0 || size > frameBytesMax)) {
-            throw new InvalidRequestException("a request of " + size + " bytes exceeds the limit of " + frameBytesMax
-                    + ", set by socket.request.max.bytes or the memory for requests");
+            throw new InvalidRequestException(
+                    "a request of " + size + " bytes exceeds the limit of " + frameBytesMax + ", set by " + limitName);
         }
     }
 

@@ -26,19 +26,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListenerSettings {
 
+    /** The nodes that connect to a listener. */
+    public enum Peers {
+        NONE,
+        BROKERS,
+        /** All nodes, to a controller. */
+        QUORUM
+    }
+
     private final String name;
     private final SecurityProtocol protocol;
-    private final boolean ofController;
+    private final Peers peers;
     private final Map<String, String> node;
 
     /** Resolved on first use, because that loads classes and asks config providers. */
     private volatile @Nullable Map<String, Object> resolved;
 
     /** @param node all settings of the node, as written */
-    public ListenerSettings(String name, SecurityProtocol protocol, boolean ofController, Map<String, String> node) {
+    public ListenerSettings(String name, SecurityProtocol protocol, Peers peers, Map<String, String> node) {
         this.name = name;
         this.protocol = protocol;
-        this.ofController = ofController;
+        this.peers = peers;
         this.node = Map.copyOf(node);
     }
 
@@ -58,12 +66,19 @@ public final class ListenerSettings {
         return SecuritySettings.usesSasl(protocol);
     }
 
+    boolean isForNodes() {
+        return peers != Peers.NONE;
+    }
+
+    String peerMechanismSetting() {
+        return peers == Peers.QUORUM
+                ? "sasl.mechanism.controller.protocol"
+                : BrokerSecurityConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL_CONFIG;
+    }
+
     /** Returns the SASL mechanism with which nodes log in to this listener. */
     String peerMechanism() {
-        return ofController
-                ? node.getOrDefault("sasl.mechanism.controller.protocol", SaslConfigs.DEFAULT_SASL_MECHANISM)
-                : (String) Objects.requireNonNull(
-                        configs().get(BrokerSecurityConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL_CONFIG));
+        return (String) configs().getOrDefault(peerMechanismSetting(), SaslConfigs.DEFAULT_SASL_MECHANISM);
     }
 
     /**
@@ -108,7 +123,7 @@ public final class ListenerSettings {
     }
 
     /**
-     * Returns the principal of a connection without SASL. Each gets a builder of its own, as in Kafka.
+     * Returns the principal of a connection or a login. Each gets a builder of its own, as in Kafka.
      *
      * @throws KafkaException if no rule matches, or the builder fails
      */
@@ -130,7 +145,7 @@ public final class ListenerSettings {
     }
 
     /** Creates the principal.builder.class, with the rules that map a certificate's subject to a name. */
-    KafkaPrincipalBuilder newPrincipalBuilder() {
+    private KafkaPrincipalBuilder newPrincipalBuilder() {
         Map<String, Object> configs = configs();
         return ChannelBuilders.createPrincipalBuilder(
                 configs, new KerberosShortNamer(List.of()), SslPrincipalMapper.fromRules((String)

@@ -1,5 +1,6 @@
 package dev.millrace.broker.network;
 
+import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
@@ -23,8 +24,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
@@ -57,6 +60,7 @@ public final class NetworkServer implements AutoCloseable {
     private final AtomicLong accepted = new AtomicLong();
 
     private volatile boolean closing;
+    private volatile Supplier<ClusterImage> image = () -> ClusterImage.empty("");
 
     /** Null until {@link #start}. */
     private volatile @Nullable ApiHandlers table;
@@ -97,6 +101,11 @@ public final class NetworkServer implements AutoCloseable {
     }
 
     private Channel bind(Endpoint listener) {
+        ListenerSettings security = config.secured().get(listener.listener());
+        if (security != null && security.usesSasl()) {
+            connections.logins().put(listener.listener(), new ListenerLogins(security, () -> image.get()
+                    .clients()));
+        }
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loops)
                 .channelFactory(ListenerChannel::new)
@@ -159,6 +168,20 @@ public final class NetworkServer implements AutoCloseable {
         Map<String, Integer> counts = new LinkedHashMap<>();
         config.listeners().forEach(listener -> counts.put(listener.listener(), connections.size(listener.listener())));
         return counts;
+    }
+
+    /** Returns the counts of each SASL listener. */
+    public Map<String, LoginCounts> logins() {
+        Map<String, LoginCounts> counts = new TreeMap<>();
+        for (Map.Entry<String, ListenerLogins> listener : connections.logins().entrySet()) {
+            counts.put(listener.getKey(), listener.getValue().counts);
+        }
+        return counts;
+    }
+
+    /** Sets the source of the SCRAM users. Without it there are none. */
+    public void readUsersFrom(Supplier<ClusterImage> current) {
+        image = current;
     }
 
     /** Returns a counter for each listener and API that has had a request. */
@@ -238,6 +261,10 @@ public final class NetworkServer implements AutoCloseable {
         drain();
         closing = true;
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        for (ListenerLogins logins : connections.logins().values()) {
+            logins.close();
+        }
+        connections.logins().clear();
     }
 
     /** Reports a network loop that stops unexpectedly: its connections and listeners would hang. */

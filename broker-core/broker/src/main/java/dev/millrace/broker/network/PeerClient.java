@@ -54,9 +54,12 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
     private final EventLoopGroup loops;
     private final Map<Destination, Pool> pools = new ConcurrentHashMap<>();
 
-    /** Name resolution blocks, so it stays off the loops. */
+    /** Name resolution and logins block, so they stay off the loops. */
     private final ExecutorService resolver =
             Executors.newCachedThreadPool(new DefaultThreadFactory("millrace-resolver", true));
+
+    /** Null if the other nodes' listener has no SASL. */
+    private final @Nullable PeerLogins logins;
 
     private volatile boolean closed;
 
@@ -69,6 +72,7 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
             FatalErrorHandler fatal) {
         this.clientId = clientId;
         this.tls = tls;
+        this.logins = security != null && security.usesSasl() ? new PeerLogins(security, resolver) : null;
         this.fatal = fatal;
         this.loops = loops;
         this.bootstrap = new Bootstrap()
@@ -140,6 +144,9 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
         closed = true;
         pools.values().forEach(pool -> pool.loop.submit(pool::close).awaitUninterruptibly());
         resolver.shutdownNow();
+        if (logins != null) {
+            logins.close();
+        }
     }
 
     /** The connections for one API key to one address. Its loop only. */
@@ -176,6 +183,9 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
         }
 
         private void dispatch() {
+            if (logins != null) {
+                connections.forEach(PeerConnection::retireIfSessionEnds);
+            }
             connections.removeIf(PeerConnection::isClosed);
             while (!waiting.isEmpty()) {
                 Optional<PeerConnection> idle =
@@ -188,7 +198,8 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
         }
 
         private PeerConnection connect() {
-            PeerConnection connection = new PeerConnection(clientId, address, this::dispatch, fatal);
+            PeerLogin login = logins == null ? null : logins.newLogin(destination.host(), address, loop);
+            PeerConnection connection = new PeerConnection(clientId, address, login, this::dispatch, fatal);
             connections.add(connection);
             ChannelHandler handler =
                     tls == null ? connection : tls.before(connection, destination.host(), destination.port());

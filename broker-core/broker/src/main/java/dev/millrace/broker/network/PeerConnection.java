@@ -25,7 +25,7 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one outgoing connection: negotiates the API versions, then carries one call at a time. Its pool's loop only. */
+/** Runs one outgoing connection: negotiates the API versions, logs in, then carries one call at a time. Its pool's loop only. */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
     /** Supported since Apache Kafka 2.4, and so by every KRaft node. */
     private static final short API_VERSIONS_VERSION = 3;
@@ -34,6 +34,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     private final String clientId;
     private final String address;
+    private final @Nullable PeerLogin login;
     private final Runnable onFree;
     private final FatalErrorHandler fatal;
     private @Nullable Channel channel;
@@ -44,10 +45,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private int correlationId;
     private boolean closed;
 
-    /** @param onFree runs when the connection has become idle or closed */
-    PeerConnection(String clientId, String address, Runnable onFree, FatalErrorHandler fatal) {
+    /**
+     * @param login null if the listener has no SASL
+     * @param onFree runs when the connection has become idle or closed
+     */
+    PeerConnection(
+            String clientId, String address, @Nullable PeerLogin login, Runnable onFree, FatalErrorHandler fatal) {
         this.clientId = clientId;
         this.address = address;
+        this.login = login;
         this.onFree = onFree;
         this.fatal = fatal;
     }
@@ -95,7 +101,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     void send(PeerCall next) {
         call = next;
-        if (versions == null) {
+        if (versions == null || (login != null && !login.isComplete())) {
             return;
         }
         AbstractRequest.Builder<?> request = next.request;
@@ -111,7 +117,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the size of the frame. */
-    private int write(AbstractRequest request) {
+    int write(AbstractRequest request) {
         Channel open = Objects.requireNonNull(channel);
         sent = new RequestHeader(request.apiKey(), request.version(), clientId, ++correlationId);
         ByteBuffer bytes = request.serializeWithHeader(sent);
@@ -144,11 +150,40 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             ApiVersionsResponseData offered = (ApiVersionsResponseData)
                     AbstractResponse.parseResponse(frame.nioBuffer(), header).data();
             versions = new NodeApiVersions(offered.apiKeys(), offered.supportedFeatures());
-            send(current);
+            if (login == null) {
+                send(current);
+            } else {
+                write(login.handshake());
+            }
+        } else if (login != null && !login.isComplete()) {
+            login.onResponse(AbstractResponse.parseResponse(frame.nioBuffer(), header), this);
         } else {
             current.answer(frame, header);
             call = null;
             onFree.run();
+        }
+    }
+
+    void onLoggedIn() {
+        send(Objects.requireNonNull(call));
+    }
+
+    /** Runs a step of the login unless the connection is closed, and handles its exceptions. */
+    void run(Runnable step) {
+        try {
+            if (!closed) {
+                step.run();
+            }
+        } catch (RuntimeException | Error e) {
+            Objects.requireNonNull(channel).pipeline().fireExceptionCaught(e);
+        }
+    }
+
+    /** Closes an idle connection whose session ends soon. The next call then logs in on a new one. */
+    void retireIfSessionEnds() {
+        if (isIdle() && login != null && login.isEnding()) {
+            closed = true;
+            Objects.requireNonNull(channel).close();
         }
     }
 

@@ -27,13 +27,10 @@ final class DisabledApiHandler implements ApiHandler<AbstractRequest, ApiMessage
         this.reason = reason;
     }
 
-    /** Returns the handlers for SASL and ACL requests, on a broker without authentication and an authorizer. */
+    /** Returns the handlers for ACL requests, on a broker without an authorizer. */
     static List<ApiHandler<?, ?>> ofSecurity() {
-        String authentication = "The listener does not authenticate its clients.";
         String access = "No Authorizer is configured on the broker";
         return List.of(
-                new DisabledApiHandler(ApiKeys.SASL_HANDSHAKE, Errors.ILLEGAL_SASL_STATE, authentication),
-                new DisabledApiHandler(ApiKeys.SASL_AUTHENTICATE, Errors.ILLEGAL_SASL_STATE, authentication),
                 new DisabledApiHandler(ApiKeys.DESCRIBE_ACLS, Errors.SECURITY_DISABLED, access),
                 new DisabledApiHandler(ApiKeys.CREATE_ACLS, Errors.SECURITY_DISABLED, access),
                 new DisabledApiHandler(ApiKeys.DELETE_ACLS, Errors.SECURITY_DISABLED, access));
