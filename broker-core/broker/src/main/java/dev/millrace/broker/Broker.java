@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.authorizer.NodeAuthorizer;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.file.FileDisk;
 import dev.millrace.broker.membership.NodeIdentity;
@@ -83,6 +84,7 @@ public final class Broker implements AutoCloseable {
             this.reporters = register(new MetricsReporters(config));
             this.policies = register(new OperatorPolicies(config)).policies();
             this.tls = register(metrics.add(config.security().openTls()));
+            NodeAuthorizer authorizer = config.hasAuthorizer() ? register(AuthorizerPlugin.create(config)) : null;
             // Bind the ports first: a port in use is the most common error, and nothing has been changed yet.
             this.network = register(metrics.add(new NetworkServer(config.network(), tls, quotas, fatal)));
             this.advertised = config.listeners().advertisedFor(network.bind());
@@ -96,8 +98,13 @@ public final class Broker implements AutoCloseable {
                     new FileDisk(config.metadataLogDir()),
                     config.logDirs().stream().<Disk>map(FileDisk::new).toList(),
                     Uuid::randomUuid,
-                    failure::complete);
+                    failure::complete,
+                    authorizer);
             this.image = config.cluster() == null ? startStandalone() : startInCluster();
+            if (authorizer == null && !image.get().clients().acls().isEmpty()) {
+                LOG.warn(
+                        "The cluster has ACLs, but this node admits every request: set authorizer.class.name to enforce them");
+            }
         } catch (IOException | UncheckedIOException e) {
             close();
             throw unreadable(e);
@@ -160,13 +167,19 @@ public final class Broker implements AutoCloseable {
         BrokerServices services = new BrokerServices(config, environment, metadata, null);
         prepare(services);
         onClose(services::close);
+        NodeAuthorizer authorizer = environment.authorizer();
+        if (authorizer != null) {
+            authorizer.storeIn(metadata);
+        }
         services.partitions.start();
         start(metadata, loop);
+        await(startAuthorizer(clusterId, advertised, List.of()));
         reporters.start(clusterId, threads.diskPool);
         register(network::drain);
         network.start(new ApiHandlers(
                 services.handlers(directories.metadataDirectoryId(), quotas, reporters),
-                new FinalizedFeatures(metadata::image)));
+                new FinalizedFeatures(metadata::image),
+                authorizer));
         return metadata::image;
     }
 
@@ -191,10 +204,20 @@ public final class Broker implements AutoCloseable {
         register(node::closeController);
         onClose(node.raft::stop);
         reporters.start(clusterId, threads.diskPool);
-        CompletableFuture<Void> active =
-                entry.settings.broker() ? startBrokerRole(node) : CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> authorized =
+                startAuthorizer(clusterId, node.membership.identity().brokerEndpoints(), controllerEndpoints);
+        CompletableFuture<Void> active = entry.settings.broker() ? startBrokerRole(node, authorized) : authorized;
         await(CompletableFuture.allOf(node.start(policies), active));
         return node.images::image;
+    }
+
+    /** Completes when clients may be admitted. A plugin that can't start fails the node. */
+    private CompletableFuture<Void> startAuthorizer(
+            String clusterId, List<Endpoint> ofBroker, List<Endpoint> ofController) {
+        NodeAuthorizer authorizer = environment.authorizer();
+        return authorizer == null
+                ? CompletableFuture.completedFuture(null)
+                : AuthorizerPlugin.start(authorizer, config, clusterId, ofBroker, ofController, failure::complete);
     }
 
     private PeerClient newClient(@Nullable ListenerSettings security) {
@@ -217,7 +240,7 @@ public final class Broker implements AutoCloseable {
         return endpoints;
     }
 
-    private CompletableFuture<Void> startBrokerRole(QuorumNode node) {
+    private CompletableFuture<Void> startBrokerRole(QuorumNode node, CompletableFuture<Void> authorized) {
         ClusterBroker broker =
                 new ClusterBroker(node, newClient(config.security().ofBrokers()));
         prepare(broker.services);
@@ -225,7 +248,7 @@ public final class Broker implements AutoCloseable {
         onClose(broker::close);
         register(network::drain);
         onClose(broker::handOver);
-        return broker.start(() -> network.start(table));
+        return broker.start(authorized, () -> network.start(table));
     }
 
     /** Takes the unusable log directories out of service, and connects the dynamic settings and the metrics. */

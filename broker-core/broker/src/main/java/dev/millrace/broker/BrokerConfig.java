@@ -184,6 +184,11 @@ public final class BrokerConfig {
         return nodeId;
     }
 
+    boolean hasAuthorizer() { return hasAuthorizer(settings); }
+
+ private static boolean hasAuthorizer(Settings settings) { return !settings.configured().getOrDefault(AuthorizerPlugin.SETTING, "").isEmpty();
+    }
+
     /** metric.reporters: class names. */
     List<String> metricsReporters() {
         return metricsReporters;
@@ -484,6 +489,9 @@ public final class BrokerConfig {
             unused.removeIf(name -> name.startsWith(MetricsReporters.CONTEXT_PREFIX));
         }
         unused.removeAll(List.of(OperatorPolicies.CREATE_TOPIC_POLICY, OperatorPolicies.ALTER_CONFIG_POLICY));
+        if (hasAuthorizer(settings)) {
+            unused.removeAll(AuthorizerPlugin.SETTINGS);
+        }
         notices.addAll(settings.pluginNotices());
         notices.addAll(settings.ignoredNotices());
         for (String name : unused) {

@@ -89,6 +89,7 @@ final class BrokerServices {
                 BrokerApis.handlers(context, autoCreation, coordinatorTopics, verifier, telemetry);
         handlers.addAll(groups.handlers(partitions, verifier));
         handlers.addAll(transactions.handlers());
+        handlers.addAll(environment.aclHandlers());
         return handlers;
     }
 

@@ -44,7 +44,12 @@ final class ClusterBroker {
         BrokerChannel brokers = new BrokerChannel(network, node.images::image, settings.interBrokerListener());
         session = new BrokerSession(loop::nowMs, settings.sessionTimeoutMs());
         metadata = new QuorumMetadata(
-                node.images, controller, session, node.entry.config.controllerSettings(), node.raft::epoch);
+                node.images,
+                controller,
+                session,
+                node.entry.config.controllerSettings(),
+                node.raft::epoch,
+                node.entry.principals);
         services = new BrokerServices(node.entry.config, environment, metadata, brokers);
         replication = new Replication(
                 settings,
@@ -63,24 +68,27 @@ final class ClusterBroker {
         List<ApiHandler<?, ?>> handlers =
                 services.handlers(node.membership.identity().metadataDirectory(), quotas, telemetry);
         handlers.replaceAll(metadata.forwarder()::replace);
-        return new ApiHandlers(handlers, new FinalizedFeatures(metadata::image));
+        return new ApiHandlers(handlers, new FinalizedFeatures(metadata::image), environment.authorizer());
     }
 
     /**
      * Registers the broker and opens its logs. Completes when clients can see it. Blocks on the disks.
      *
+     * @param authorized completes when the authorizer is ready for clients
      * @param serve admits requests; runs on the metadata loop
      */
-    CompletableFuture<Void> start(Runnable serve) {
+    CompletableFuture<Void> start(CompletableFuture<Void> authorized, Runnable serve) {
 
         long previousEpoch = CleanShutdownMarker.read(environment.logDirs());
         services.partitions.start();
-        CompletableFuture<Void> active = node.images.firstApplied().thenCompose(opened -> {
-            replication.onLogsOpened(environment.diskPool());
-            serve.run();
-            lifecycle.onServing();
-            return lifecycle.active();
-        });
+        CompletableFuture<Void> active = CompletableFuture.allOf(
+                        node.images.firstApplied(), authorized.thenRunAsync(() -> {}, loop))
+                .thenCompose(opened -> {
+                    replication.onLogsOpened(environment.diskPool());
+                    serve.run();
+                    lifecycle.onServing();
+                    return lifecycle.active();
+                });
         loop.execute(() -> lifecycle.register(previousEpoch));
         return active;
     }

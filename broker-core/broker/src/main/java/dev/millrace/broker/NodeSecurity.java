@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +123,11 @@ final class NodeSecurity {
     @Nullable
     ListenerSettings ofBrokers() {
         return secured.get(listeners.interBroker());
+    }
+
+    KafkaPrincipalSerde newPrincipalSerde(String listener) {
+        ListenerSettings settings = secured.get(listener);
+        return settings == null ? new DefaultKafkaPrincipalBuilder(null, null) : settings.newPrincipalBuilder();
     }
 
     /** Returns whether a listener reads the setting. */

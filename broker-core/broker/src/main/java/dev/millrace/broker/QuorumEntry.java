@@ -5,8 +5,10 @@ import dev.millrace.broker.membership.QuorumDiscovery;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.quorum.MetadataDirectory;
 import dev.millrace.broker.peer.PeerNetwork;
+import dev.millrace.broker.request.AccessPolicy;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
+import dev.millrace.broker.request.PrincipalSerdes;
 import dev.millrace.broker.request.controller.ControllerApis;
 import dev.millrace.broker.request.security.SecurityApis;
 import java.io.IOException;
@@ -24,6 +26,7 @@ final class QuorumEntry {
     final ClusterSettings settings;
     final NodeEnvironment environment;
     final PeerNetwork network;
+    final PrincipalSerdes principals;
 
     /** For the features in ApiVersions. */
     volatile ClusterImage image = ClusterImage.empty("");
@@ -33,12 +36,19 @@ final class QuorumEntry {
         this.settings = Objects.requireNonNull(config.cluster());
         this.environment = environment;
         this.network = network;
+        this.principals = new PrincipalSerdes(config.security()::newPrincipalSerde);
     }
 
     ApiHandlers controllerHandlers() {
+        FinalizedFeatures features = new FinalizedFeatures(() -> image);
+        AccessPolicy policy = environment.authorizer();
+        List<ApiHandler<?, ?>> acls = environment.aclHandlers();
+        ApiHandlers forwarded = new ApiHandlers(apis.forwardedHandlers(acls), features, policy);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(apis.handlers());
+        handlers.addAll(acls);
         handlers.addAll(SecurityApis.saslHandlers());
-        return new ApiHandlers(handlers, new FinalizedFeatures(() -> image));
+        handlers.add(apis.envelopeHandler(forwarded, principals));
+        return new ApiHandlers(handlers, features, policy);
     }
 
     /** @param clusterId from the node's directories; null if they are new */

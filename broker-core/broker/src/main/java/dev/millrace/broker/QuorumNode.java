@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.authorizer.NodeAuthorizer;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.membership.ControllerAdmission;
 import dev.millrace.broker.membership.DeadBrokerDetector;
@@ -80,6 +81,16 @@ final class QuorumNode {
                 environment.onFailure());
         mutationQuotas = entry.config.quotas();
         loader = new ImageLoader(raft, settings.quorum(), loop, environment.diskPool(), this::onChange);
+        NodeAuthorizer authorizer = environment.authorizer();
+        if (authorizer != null) {
+            loader.caughtUp().thenRun(() -> authorizer.load(entry.image)).exceptionally(failure -> {
+                environment
+                        .onFailure()
+                        .accept(AuthorizerPlugin.SETTING + ": the authorizer can't load the ACLs: "
+                                + failure.getCause());
+                return null;
+            });
+        }
         listed = found.listed()
                 || identity.controllerEndpoints().stream()
                         .anyMatch(own -> settings.quorum().lists(settings.nodeId(), own));
@@ -87,6 +98,10 @@ final class QuorumNode {
 
     private void onChange(ImageChange change) {
         entry.image = change.after();
+        NodeAuthorizer authorizer = entry.environment.authorizer();
+        if (authorizer != null) {
+            authorizer.onChange(change);
+        }
         mutationQuotas.set(change.after().clients().quotas());
         ControllerHost host = controller;
         if (host != null && host.isActive()) {
@@ -112,6 +127,10 @@ final class QuorumNode {
         ControllerSettings settings = entry.config.controllerSettings();
         ControllerHost host = new ControllerHost(raft, entry.settings, settings, policies, images::image);
         controller = host;
+        NodeAuthorizer authorizer = entry.environment.authorizer();
+        if (authorizer != null) {
+            authorizer.storeIn(host, loader);
+        }
         DeadBrokerDetector detector = new DeadBrokerDetector(membership, entry.network, host::isActive);
         raft.start();
         entry.apis.start(new ControllerContext(raft, host, loader, settings, mutationQuotas, detector::onHeartbeat));

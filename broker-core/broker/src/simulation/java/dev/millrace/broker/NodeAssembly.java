@@ -50,7 +50,8 @@ public final class NodeAssembly {
                 machine.disk(),
                 List.of(machine.disk()),
                 Uuid::randomUuid,
-                message -> process.fail(message, null));
+                message -> process.fail(message, null),
+                null);
         this.entry = new QuorumEntry(config, environment, network);
         this.brokerEndpoint = endpoint("PLAINTEXT", Route.BROKER_PORT);
         this.controllerEndpoints =
@@ -92,7 +93,8 @@ public final class NodeAssembly {
         }
         broker = new ClusterBroker(node, entry.network);
         ApiHandlers handlers = broker.handlers(config.quotas(), new MetricsReporters(config));
-        CompletableFuture<Void> active = broker.start(() -> listener.serve(handlers));
+        CompletableFuture<Void> active =
+                broker.start(CompletableFuture.completedFuture(null), () -> listener.serve(handlers));
         return CompletableFuture.allOf(node.start(Policies.NONE), active);
     }
 

@@ -103,7 +103,8 @@ final class SimulatedBroker {
                 this::uuid,
                 failure -> {
                     throw new AssertionError(failure);
-                });
+                },
+                null);
         BrokerServices services = new BrokerServices(config, environment, metadata, null);
         partitions = services.partitions;
         partitions.start();

@@ -65,6 +65,7 @@ class ArchitectureTest {
             ".login",
             ".membership",
             ".replication",
+            ".authorizer",
             ".request.controller",
             ".request.forwarding",
             ".request.record",
@@ -277,6 +278,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(in(
                     ".network",
+                    ".authorizer",
                     ".request..",
                     ".coordination..",
                     ".wire",
@@ -312,7 +314,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_quorum_uses_raft_and_the_controller_library = noClasses()
             .that()
-            .resideOutsideOfPackages(in(".metadata.quorum.kraft", ".request.controller"))
+            .resideOutsideOfPackages(in(".metadata.quorum.kraft", ".request.controller", ".authorizer"))
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                     "org.apache.kafka.raft..",

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,11 @@ public final class Settings {
             "alter.config.policy.class.name",
             "principal.builder.class",
             "ssl.engine.factory.class",
-            "security.providers");
+            "security.providers",
+            "authorizer.class.name");
+
+    /** Has no settings of its own, so a misspelt name beside it stays an error. */
+    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     private final Map<String, String> configured = new TreeMap<>();
     private final Map<String, String> defaults;
@@ -51,7 +54,7 @@ public final class Settings {
                 ConfigKey key = KnownConfigs.broker().get(name);
                 if (key != null) {
                     key.parse(value);
-                } else if (PLUGINS.stream().anyMatch(configured::containsKey)) {
+                } else if (!plugins(configured).isEmpty()) {
                     unknown.add(name);
                 } else {
                     String reason = IgnoredSettings.reason(name);
@@ -66,11 +69,18 @@ public final class Settings {
         });
     }
 
+    private static List<String> plugins(Map<String, String> configured) {
+        return PLUGINS.stream()
+                .filter(name -> configured.containsKey(name)
+                        && !configured.get(name).strip().equals(STANDARD_AUTHORIZER))
+                .toList();
+    }
+
     /** Returns a notice for each unknown setting that may belong to a plugin. Empty without plugins. */
     public List<String> pluginNotices() {
         return unknown.stream()
                 .map(name -> "Setting " + name + " is passed to "
-                        + PLUGINS.stream().filter(configured::containsKey).collect(Collectors.joining(" and "))
+                        + String.join(" and ", plugins(configured))
                         + NearestName.of(name, KnownConfigs.broker().keySet())
                                 .map(near -> ". Did you mean " + near + "?")
                                 .orElse(""))

@@ -119,6 +119,9 @@ public final class QuorumDiscovery {
         } else if (error == Errors.MISMATCHED_ENDPOINT_TYPE) {
             refuse(text(address)
                     + " is a broker's listener: list the controller listeners in the controller.quorum settings");
+        } else if (error == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+            onError(error.exception(
+                    text(address) + " refuses this node: add this node's principal to its super.users."));
         } else if (error != Errors.NONE) {
             onError(error.exception(text(address) + " answers with " + error + "."));
         } else {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,9 @@ public final class ImagePublisher {
         Set<Uuid> topics = Stream.concat(before.topics().stream(), image.topics().stream())
                 .map(TopicImage::id)
                 .collect(Collectors.toSet());
-        return new ImageChange(before, image, topics, true, true);
+        Set<AclBinding> acls = new HashSet<>(before.clients().acls());
+        acls.addAll(image.clients().acls());
+        return new ImageChange(before, image, topics, acls, true, true);
     }
 
     private void publish(ImageChange change, boolean first) {

@@ -145,7 +145,7 @@ public final class ListenerSettings {
     }
 
     /** Creates the principal.builder.class, with the rules that map a certificate's subject to a name. */
-    private KafkaPrincipalBuilder newPrincipalBuilder() {
+    public KafkaPrincipalBuilder newPrincipalBuilder() {
         Map<String, Object> configs = configs();
         return ChannelBuilders.createPrincipalBuilder(
                 configs, new KerberosShortNamer(List.of()), SslPrincipalMapper.fromRules((String)

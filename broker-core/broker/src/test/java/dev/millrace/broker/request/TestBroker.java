@@ -21,6 +21,7 @@ import dev.millrace.broker.request.cluster.ClusterApis;
 import dev.millrace.broker.request.config.ConfigApis;
 import dev.millrace.broker.request.record.RecordApis;
 import dev.millrace.broker.request.replica.ReplicaApis;
+import dev.millrace.broker.request.security.AclApis;
 import dev.millrace.broker.request.security.SecurityApis;
 import dev.millrace.broker.request.telemetry.InMemoryTelemetryReceivers;
 import dev.millrace.broker.request.telemetry.TelemetryApis;
@@ -136,6 +137,7 @@ public final class TestBroker {
         handlers.addAll(
                 ClusterApis.handlers(context, new CoordinatorTopics(metadata, List.of(), (topic, partition) -> false)));
         handlers.addAll(SecurityApis.handlers(context));
+        handlers.addAll(AclApis.handlers(null, Runnable::run));
         handlers.addAll(TelemetryApis.handlers(context, receivers));
         try {
             partitions.start();

@@ -13,7 +13,9 @@ public sealed interface MetadataCommand
                 RegisterBroker,
                 UpdateFeatures,
                 AlterClientQuotas,
-                AlterScramCredentials {
+                AlterScramCredentials,
+                CreateAcls,
+                DeleteAcls {
 
     /** Fails the command's callback: no decision was made, or the decision may have been lost. */
     void fail(ApiException error);

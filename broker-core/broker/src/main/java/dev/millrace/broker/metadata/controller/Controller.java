@@ -4,8 +4,10 @@ import dev.millrace.broker.metadata.command.AllocateProducerIds;
 import dev.millrace.broker.metadata.command.AlterClientQuotas;
 import dev.millrace.broker.metadata.command.AlterConfigs;
 import dev.millrace.broker.metadata.command.AlterScramCredentials;
+import dev.millrace.broker.metadata.command.CreateAcls;
 import dev.millrace.broker.metadata.command.CreatePartitions;
 import dev.millrace.broker.metadata.command.CreateTopics;
+import dev.millrace.broker.metadata.command.DeleteAcls;
 import dev.millrace.broker.metadata.command.DeleteTopics;
 import dev.millrace.broker.metadata.command.MetadataCommand;
 import dev.millrace.broker.metadata.command.RegisterBroker;
@@ -81,6 +83,10 @@ public final class Controller implements Decider<MetadataCommand, MetadataEvent>
             return new ScramCredentialAlteration(image).decide(alter);
         } else if (command instanceof RegisterBroker register) {
             return register(register);
+        } else if (command instanceof CreateAcls create) {
+            return new AclAlteration(image).decide(create);
+        } else if (command instanceof DeleteAcls delete) {
+            return new AclAlteration(image).decide(delete);
         } else {
             return allocate((AllocateProducerIds) command);
         }

@@ -2,27 +2,39 @@ package dev.millrace.broker.metadata.image;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client quotas and SCRAM credentials of the cluster. Immutable; any thread.
+ * The client quotas, SCRAM credentials and ACLs of the cluster. Immutable; any thread.
  *
  * @param quotas the quotas of each entity, by quota key
  * @param credentials the SCRAM credentials of each user, by mechanism, in Kafka's text format
  */
 public record ClientImage(
-        Map<ClientQuotaEntity, Map<String, Double>> quotas, Map<String, Map<String, String>> credentials) {
+        Map<ClientQuotaEntity, Map<String, Double>> quotas,
+        Map<String, Map<String, String>> credentials,
+        Set<AclBinding> acls) {
 
-    static final ClientImage NONE = new ClientImage(Map.of(), Map.of());
+    static final ClientImage NONE = new ClientImage(Map.of(), Map.of(), Set.of());
 
     ClientImage withQuota(ClientQuotaEntity entity, String key, @Nullable Double value) {
-        return new ClientImage(with(quotas, entity, key, value), credentials);
+        return new ClientImage(with(quotas, entity, key, value), credentials, acls);
     }
 
     ClientImage withCredential(String user, String mechanism, @Nullable String credential) {
-        return new ClientImage(quotas, with(credentials, user, mechanism, credential));
+        return new ClientImage(quotas, with(credentials, user, mechanism, credential), acls);
+    }
+
+    ClientImage withAcl(AclBinding acl) {
+        return new ClientImage(quotas, credentials, Acls.with(acls, acl));
+    }
+
+    ClientImage withoutAcl(AclBinding acl) {
+        return new ClientImage(quotas, credentials, Acls.without(acls, acl));
     }
 
     private static <K, V> Map<K, Map<String, V>> with(

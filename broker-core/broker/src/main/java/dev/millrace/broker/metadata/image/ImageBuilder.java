@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class ImageBuilder {
     private final Map<Uuid, OpenTopic> openTopics = new LinkedHashMap<>();
     private final Set<Uuid> deletedTopics = new HashSet<>();
     private final Map<String, Uuid> createdNames = new HashMap<>();
+    private final Set<AclBinding> changedAcls = new LinkedHashSet<>();
     private @Nullable Map<Integer, BrokerImage> brokers;
     private @Nullable Map<ConfigResource, Map<String, String>> configs;
     private @Nullable Map<String, Short> features;
@@ -69,6 +72,12 @@ public final class ImageBuilder {
             clients = clients.withQuota(changed.entity(), changed.key(), changed.value());
         } else if (event instanceof MetadataEvent.UserScramCredentialChanged changed) {
             clients = clients.withCredential(changed.user(), changed.mechanism(), changed.credential());
+        } else if (event instanceof MetadataEvent.AclCreated created) {
+            clients = clients.withAcl(created.acl());
+            changedAcls.add(created.acl());
+        } else if (event instanceof MetadataEvent.AclDeleted deleted) {
+            clients = clients.withoutAcl(deleted.acl());
+            changedAcls.add(deleted.acl());
         }
     }
 
@@ -166,7 +175,12 @@ public final class ImageBuilder {
                 features == null ? base.features() : Collections.unmodifiableMap(features),
                 clients);
         return new ImageChange(
-                base, after, Collections.unmodifiableSet(changedTopics), brokers != null, configs != null);
+                base,
+                after,
+                Collections.unmodifiableSet(changedTopics),
+                Collections.unmodifiableSet(changedAcls),
+                brokers != null,
+                configs != null);
     }
 
     /** A topic that is being modified. */

@@ -2,6 +2,7 @@ package dev.millrace.broker.metadata.image;
 
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 
 /**
  * The difference between two images. Lets subscribers do work in proportion to the change, not to the size of the
@@ -9,6 +10,7 @@ import org.apache.kafka.common.Uuid;
  *
  * @param changedTopics topics that were created, changed or deleted: they are in {@code after}, in {@code before}, or
  *     in both
+ * @param changedAcls ACLs that were created, deleted or both; those that exist are in {@code after}
  * @param brokersChanged whether a broker registered or was removed
  * @param brokerConfigsChanged whether configs other than those of topics changed
  */
@@ -16,6 +18,7 @@ public record ImageChange(
         ClusterImage before,
         ClusterImage after,
         Set<Uuid> changedTopics,
+        Set<AclBinding> changedAcls,
         boolean brokersChanged,
         boolean brokerConfigsChanged) {
 

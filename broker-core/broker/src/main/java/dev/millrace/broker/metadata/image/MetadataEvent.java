@@ -1,6 +1,7 @@
 package dev.millrace.broker.metadata.image;
 
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
@@ -48,4 +49,8 @@ public sealed interface MetadataEvent {
     /** @param credential null if the credential was removed */
     record UserScramCredentialChanged(
             String user, String mechanism, @Nullable String credential) implements MetadataEvent {}
+
+    record AclCreated(AclBinding acl) implements MetadataEvent {}
+
+    record AclDeleted(AclBinding acl) implements MetadataEvent {}
 }

@@ -30,8 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Encodes and decodes metadata entries. An entry is a magic byte, the controller epoch, the image version, and the
@@ -56,6 +63,8 @@ final class MetadataEventCodec {
     private static final int FEATURE_LEVEL_CHANGED = 8;
     private static final int CLIENT_QUOTA_CHANGED = 20;
     private static final int USER_SCRAM_CREDENTIAL_CHANGED = 21;
+    private static final int ACL_CREATED = 22;
+    private static final int ACL_DELETED = 23;
 
     private static final int VERSION = 0;
 
@@ -121,6 +130,12 @@ final class MetadataEventCodec {
             writeString(out, changed.mechanism());
             writeNullableString(out, changed.credential());
             return USER_SCRAM_CREDENTIAL_CHANGED;
+        } else if (event instanceof MetadataEvent.AclCreated created) {
+            writeAcl(out, created.acl());
+            return ACL_CREATED;
+        } else if (event instanceof MetadataEvent.AclDeleted deleted) {
+            writeAcl(out, deleted.acl());
+            return ACL_DELETED;
         } else {
             writeBroker(out, ((MetadataEvent.BrokerRegistered) event).broker());
             return BROKER_REGISTERED;
@@ -161,6 +176,30 @@ final class MetadataEventCodec {
         boolean set = in.get() != 0;
         double value = in.getDouble();
         return new MetadataEvent.ClientQuotaChanged(new ClientQuotaEntity(entity), key, set ? value : null);
+    }
+
+    private static void writeAcl(DataOutputStream out, AclBinding acl) throws IOException {
+        out.writeByte(acl.pattern().resourceType().code());
+        writeString(out, acl.pattern().name());
+        out.writeByte(acl.pattern().patternType().code());
+        writeString(out, acl.entry().principal());
+        writeString(out, acl.entry().host());
+        out.writeByte(acl.entry().operation().code());
+        out.writeByte(acl.entry().permissionType().code());
+    }
+
+    private static AclBinding readAcl(ByteBuffer in) throws IOException {
+        AclBinding acl = new AclBinding(
+                new ResourcePattern(ResourceType.fromCode(in.get()), readString(in), PatternType.fromCode(in.get())),
+                new AccessControlEntry(
+                        readString(in),
+                        readString(in),
+                        AclOperation.fromCode(in.get()),
+                        AclPermissionType.fromCode(in.get())));
+        if (acl.isUnknown()) {
+            throw new IOException("it was written by a later release: an ACL has a code that is not known");
+        }
+        return acl;
     }
 
     private static void writeBroker(DataOutputStream out, BrokerImage broker) throws IOException {
@@ -217,6 +256,8 @@ final class MetadataEventCodec {
                         readString(in),
                         readNullableString(in));
             case PRODUCER_IDS_ALLOCATED -> new MetadataEvent.ProducerIdsAllocated(readInt(in), readLong(in));
+            case ACL_CREATED -> new MetadataEvent.AclCreated(readAcl(in));
+            case ACL_DELETED -> new MetadataEvent.AclDeleted(readAcl(in));
             case CLIENT_QUOTA_CHANGED -> readQuota(in);
             case USER_SCRAM_CREDENTIAL_CHANGED ->
                 new MetadataEvent.UserScramCredentialChanged(readString(in), readString(in), readNullableString(in));

@@ -27,6 +27,7 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,7 @@ public final class SingleNodeMetadataLog implements MetadataLog {
     private static final int SEGMENT_BYTES = 64 << 20;
     private static final int ENTRY_BYTES_MAX = 32 << 20;
     private static final int BATCH_BYTES_MAX = 1 << 20;
+    private static final int BATCH_OVERHEAD_BYTES_MAX = 1 << 10;
 
     /** An entry that waits for the next write. */
     private record Waiting(MetadataEntry entry, byte[] bytes) {}
@@ -143,7 +145,13 @@ public final class SingleNodeMetadataLog implements MetadataLog {
         if (failure != null || closed) {
             throw unavailable();
         }
-        waiting.addLast(new Waiting(entry, MetadataEventCodec.encode(entry)));
+        byte[] bytes = MetadataEventCodec.encode(entry);
+        if (bytes.length > ENTRY_BYTES_MAX - BATCH_OVERHEAD_BYTES_MAX) {
+            throw new RecordTooLargeException(
+                    "The change takes " + bytes.length + " bytes in the metadata log, which allows "
+                            + (ENTRY_BYTES_MAX >> 20) + " MiB: split the request.");
+        }
+        waiting.addLast(new Waiting(entry, bytes));
         maybeWrite();
         if (failure != null) {
             throw unavailable();

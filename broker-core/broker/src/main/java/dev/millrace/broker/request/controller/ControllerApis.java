@@ -2,28 +2,24 @@ package dev.millrace.broker.request.controller;
 
 import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
+import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.PrincipalSerdes;
 import dev.millrace.broker.statemachine.ResponseCallback;
-import dev.millrace.broker.wire.RequestCodec;
-import dev.millrace.broker.wire.SupportedVersions;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.message.EnvelopeRequestData;
-import org.apache.kafka.common.message.EnvelopeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.RequestUtils;
-import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,13 +43,11 @@ public final class ControllerApis {
     }
 
     private final Map<ApiKeys, Operation> operations = new EnumMap<>(ApiKeys.class);
-    private final RequestCodec forwardable;
     private volatile @Nullable DescribeClusterResponseData undecided;
     private volatile @Nullable ControllerContext context;
 
     public ControllerApis() {
         RAFT.forEach(key -> operations.put(key, NodeOperations::raft));
-        operations.put(ApiKeys.ENVELOPE, this::unwrap);
         operations.put(ApiKeys.DESCRIBE_CLUSTER, NodeOperations::describeCluster);
         operations.put(ApiKeys.BROKER_REGISTRATION, NodeOperations::registerBroker);
         operations.put(ApiKeys.BROKER_HEARTBEAT, NodeOperations::heartbeat);
@@ -82,14 +76,33 @@ public final class ControllerApis {
                 ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
                 call -> call.controller.alterUserScramCredentials(call.context, call.data()));
         operations.put(ApiKeys.UPDATE_FEATURES, call -> call.controller.updateFeatures(call.context, call.data()));
-        forwardable = new RequestCodec(new SupportedVersions(
-                operations.keySet().stream().filter(key -> key.forwardable).toList()));
     }
 
     public List<ApiHandler<?, ?>> handlers() {
         return operations.keySet().stream()
-                .<ApiHandler<?, ?>>map(key -> new Handler(key, this))
+                .<ApiHandler<?, ?>>map(key -> new Handler(key, this, false))
                 .toList();
+    }
+
+    /**
+     * Returns the handlers for the requests in envelopes.
+     *
+     * @param shared handlers that work the same for forwarded and direct requests
+     */
+    public List<ApiHandler<?, ?>> forwardedHandlers(List<ApiHandler<?, ?>> shared) {
+        return Stream.concat(operations.keySet().stream().map(key -> new Handler(key, this, true)), shared.stream())
+                .filter(handler -> handler.key().forwardable)
+                .toList();
+    }
+
+    /** @param forwarded the table of {@link #forwardedHandlers} */
+    public ApiHandler<?, ?> envelopeHandler(ApiHandlers forwarded, PrincipalSerdes principals) {
+        return new EnvelopeHandler(forwarded, principals, this::isActive);
+    }
+
+    private boolean isActive() {
+        ControllerContext services = context;
+        return services != null && services.host().isActive();
     }
 
     /**
@@ -109,7 +122,8 @@ public final class ControllerApis {
         context = services;
     }
 
-    private record Handler(ApiKeys key, ControllerApis apis) implements ApiHandler<AbstractRequest, ApiMessage> {
+    private record Handler(ApiKeys key, ControllerApis apis, boolean forwarded)
+            implements ApiHandler<AbstractRequest, ApiMessage> {
         @Override
         public AccessRule<AbstractRequest, ApiMessage> rule() {
             return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
@@ -120,7 +134,7 @@ public final class ControllerApis {
             ControllerContext services = apis.context;
             DescribeClusterResponseData undecided = apis.undecided;
             if (services != null) {
-                apis.run(new ControllerCall(services, request, false)).whenComplete((response, error) -> {
+                apis.run(new ControllerCall(services, request, forwarded)).whenComplete((response, error) -> {
                     if (error == null) {
                         callback.answer(response);
                     } else {
@@ -143,33 +157,6 @@ public final class ControllerApis {
                 Objects.requireNonNull(operations.get(call.request.header().apiKey()));
         return CompletableFuture.completedFuture(call)
                 .thenCompose(started -> operation.run(started).thenApply(ApiMessage.class::cast));
-    }
-
-    private CompletableFuture<EnvelopeResponseData> unwrap(ControllerCall envelope) {
-        if (!envelope.controller.isActive()) {
-            throw Errors.NOT_CONTROLLER.exception();
-        }
-        RequestCodec.Decoded inner = forwardable.decode(
-                envelope.<EnvelopeRequestData>data().requestData().duplicate());
-        ResponseHeader header = inner.header().toResponseHeader();
-        return run(new ControllerCall(
-                        envelope.services,
-                        new ApiRequest<>(inner.header(), inner.body(), envelope.request.peer()),
-                        true))
-                .exceptionally(failure -> {
-                    ApiException error = forClient(failure);
-                    if (error instanceof NotControllerException) {
-                        // This error is for the broker, which then tries the next controller.
-                        throw error;
-                    }
-                    return inner.body().getErrorResponse(error).data();
-                })
-                .thenApply(response -> new EnvelopeResponseData()
-                        .setResponseData(RequestUtils.serialize(
-                                header.data(),
-                                header.headerVersion(),
-                                response,
-                                inner.body().version())));
     }
 
     private static ApiException forClient(Throwable error) {

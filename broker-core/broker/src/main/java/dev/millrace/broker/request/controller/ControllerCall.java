@@ -7,7 +7,6 @@ import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.controller.ControllerRequestContext;
 
@@ -33,7 +32,7 @@ final class ControllerCall {
         this.request = request;
         this.forwarded = forwarded;
         this.context = new ControllerRequestContext(
-                request.header().data(), KafkaPrincipal.ANONYMOUS, OptionalLong.empty(), this::useMutationQuota);
+                request.header().data(), request.principal(), OptionalLong.empty(), this::useMutationQuota);
     }
 
     /** Returns the request's data, in the type that its API key implies. */

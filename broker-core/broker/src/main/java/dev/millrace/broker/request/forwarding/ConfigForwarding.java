@@ -24,6 +24,8 @@ import org.apache.kafka.common.requests.AlterConfigsResponse;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.jspecify.annotations.Nullable;
 
 /** Checks config changes on the broker, which alone knows its settings file and its directories, and forwards the valid ones. Any thread. */
 final class ConfigForwarding {
@@ -35,7 +37,7 @@ final class ConfigForwarding {
         this.settings = settings;
     }
 
-    void forward(AlterConfigs command, ClusterImage image) {
+    void forward(AlterConfigs command, ClusterImage image, @Nullable AuthorizableRequestContext caller) {
         // The controller may know a topic that this broker has not seen yet.
         List<AlterConfigs.Outcome> outcomes = ConfigAlteration.validate(command, image, settings).stream()
                 .filter(outcome ->
@@ -50,10 +52,10 @@ final class ConfigForwarding {
             command.callback().answer(outcomes);
             return;
         }
-        AbstractRequest request = valid.get(0).replace()
+        AbstractRequest.Builder<?> request = valid.get(0).replace()
                 ? replacing(valid, command.validateOnly())
                 : incremental(valid, command.validateOnly());
-        forwarder.send(request, new MappedCallback<>(command.callback(), response -> {
+        forwarder.send(request, caller, new MappedCallback<>(command.callback(), response -> {
             errorsIn(response)
                     .forEach((resource, error) -> outcomes.add(
                             new AlterConfigs.Outcome(resource, error.isSuccess() ? null : error.exception())));
@@ -61,17 +63,19 @@ final class ConfigForwarding {
         }));
     }
 
-    private static AbstractRequest replacing(List<AlterConfigs.Alteration> alterations, boolean validateOnly) {
+    private static AbstractRequest.Builder<?> replacing(
+            List<AlterConfigs.Alteration> alterations, boolean validateOnly) {
         Map<ConfigResource, AlterConfigsRequest.Config> configs = new LinkedHashMap<>();
         alterations.forEach(alteration -> configs.put(
                 alteration.resource(),
                 new AlterConfigsRequest.Config(alteration.changes().stream()
                         .map(change -> new AlterConfigsRequest.ConfigEntry(change.key(), change.value()))
                         .toList())));
-        return new AlterConfigsRequest.Builder(configs, validateOnly).build();
+        return new AlterConfigsRequest.Builder(configs, validateOnly);
     }
 
-    private static AbstractRequest incremental(List<AlterConfigs.Alteration> alterations, boolean validateOnly) {
+    private static AbstractRequest.Builder<?> incremental(
+            List<AlterConfigs.Alteration> alterations, boolean validateOnly) {
         Map<ConfigResource, Collection<AlterConfigOp>> configs = new LinkedHashMap<>();
         alterations.forEach(alteration -> configs.put(
                 alteration.resource(),
@@ -80,7 +84,7 @@ final class ConfigForwarding {
                                 new ConfigEntry(change.key(), change.value()),
                                 AlterConfigOp.OpType.valueOf(change.operation().name())))
                         .toList()));
-        return new IncrementalAlterConfigsRequest.Builder(configs.keySet(), configs, validateOnly).build();
+        return new IncrementalAlterConfigsRequest.Builder(configs.keySet(), configs, validateOnly);
     }
 
     private static Map<ConfigResource, ApiError> errorsIn(AbstractResponse response) {

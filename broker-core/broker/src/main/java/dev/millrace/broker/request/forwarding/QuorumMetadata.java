@@ -12,6 +12,7 @@ import dev.millrace.broker.metadata.image.ImageSubscriber;
 import dev.millrace.broker.metadata.image.ProducerIdBlock;
 import dev.millrace.broker.peer.BrokerSession;
 import dev.millrace.broker.peer.ControllerChannel;
+import dev.millrace.broker.request.PrincipalSerdes;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +30,8 @@ import org.apache.kafka.common.requests.AllocateProducerIdsRequest;
 import org.apache.kafka.common.requests.AllocateProducerIdsResponse;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata of a broker in a cluster. Its commands become requests to the active controller. Any thread. */
 public final class QuorumMetadata implements MetadataService {
@@ -46,10 +49,11 @@ public final class QuorumMetadata implements MetadataService {
             ControllerChannel controller,
             BrokerSession session,
             ControllerSettings settings,
-            IntSupplier controllerEpoch) {
+            IntSupplier controllerEpoch,
+            PrincipalSerdes principals) {
         this.images = images;
         this.controller = controller;
-        this.forwarder = new Forwarder(controller, images);
+        this.forwarder = new Forwarder(controller, images, principals);
         this.session = session;
         this.configs = new ConfigForwarding(forwarder, settings);
         this.controllerEpoch = controllerEpoch;
@@ -76,12 +80,17 @@ public final class QuorumMetadata implements MetadataService {
 
     @Override
     public void submit(MetadataCommand command) {
+        submit(command, null);
+    }
+
+    @Override
+    public void submit(MetadataCommand command, @Nullable AuthorizableRequestContext caller) {
         if (command instanceof CreateTopics create) {
-            createMissing(create);
+            createMissing(create, caller);
         } else if (command instanceof AllocateProducerIds allocate) {
             allocate(allocate);
         } else if (command instanceof AlterConfigs alter) {
-            configs.forward(alter, image());
+            configs.forward(alter, image(), caller);
         } else {
             throw new IllegalArgumentException("The Forwarder handles the request behind "
                     + command.getClass().getSimpleName());
@@ -89,7 +98,7 @@ public final class QuorumMetadata implements MetadataService {
     }
 
     /** Creates topics for Metadata and FindCoordinator requests, which must be answered even without a controller. */
-    private void createMissing(CreateTopics command) {
+    private void createMissing(CreateTopics command, @Nullable AuthorizableRequestContext caller) {
         Consumer<ApiException> refuseAll = error -> command.callback()
                 .answer(command.topics().stream()
                         .map(topic -> CreateTopics.Outcome.refused(topic.name(), error))
@@ -109,7 +118,8 @@ public final class QuorumMetadata implements MetadataService {
             request.topics().add(wanted);
         }
         forwarder.send(
-                new CreateTopicsRequest.Builder(request).build(),
+                new CreateTopicsRequest.Builder(request),
+                caller,
                 ResponseCallback.of(
                         response -> command.callback()
                                 .answer(((CreateTopicsResponse) response)

@@ -27,8 +27,8 @@ final class DisabledApiHandler implements ApiHandler<AbstractRequest, ApiMessage
         this.reason = reason;
     }
 
-    /** Returns the handlers for ACL requests, on a broker without an authorizer. */
-    static List<ApiHandler<?, ?>> ofSecurity() {
+    /** Returns the handlers for ACL requests, on a node without an authorizer. */
+    static List<ApiHandler<?, ?>> ofAcls() {
         String access = "No Authorizer is configured on the broker";
         return List.of(
                 new DisabledApiHandler(ApiKeys.DESCRIBE_ACLS, Errors.SECURITY_DISABLED, access),

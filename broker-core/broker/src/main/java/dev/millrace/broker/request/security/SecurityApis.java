@@ -19,7 +19,6 @@ public final class SecurityApis {
                 new DescribeUserScramCredentialsHandler(context),
                 new AlterUserScramCredentialsHandler(context)));
         handlers.addAll(DelegationTokenHandler.handlers());
-        handlers.addAll(DisabledApiHandler.ofSecurity());
         handlers.addAll(saslHandlers());
         return handlers;
     }

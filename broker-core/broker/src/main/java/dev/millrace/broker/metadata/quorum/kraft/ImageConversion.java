@@ -26,6 +26,7 @@ import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.metadata.ScramCredentialData;
+import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.server.common.KRaftVersion;
 
 /** Applies the difference between two of Kafka's images to ours. Kafka shares the unchanged parts between images, so most comparisons are by identity. */
@@ -55,6 +56,7 @@ final class ImageConversion {
         }
         diff(before.clientQuotas().entities(), after.clientQuotas().entities(), this::convertQuotas);
         diff(before.scram().mechanisms(), after.scram().mechanisms(), this::convertCredentials);
+        diff(before.acls().acls(), after.acls().acls(), this::convertAcl);
         Map<String, Short> levels = new HashMap<>(after.features().finalizedVersions());
         after.features()
                 .metadataVersion()
@@ -155,6 +157,14 @@ final class ImageConversion {
                 base.clients().quotas().getOrDefault(entity, Map.of()),
                 quotas.orElse(ClientQuotaImage.EMPTY).quotas(),
                 (key, value) -> next.apply(new MetadataEvent.ClientQuotaChanged(entity, key, value.orElse(null))));
+    }
+
+    private void convertAcl(Uuid id, Optional<StandardAcl> acl) {
+        StandardAcl old = before.acls().acls().get(id);
+        if (old != null) {
+            next.apply(new MetadataEvent.AclDeleted(old.toBinding()));
+        }
+        acl.ifPresent(created -> next.apply(new MetadataEvent.AclCreated(created.toBinding())));
     }
 
     private void convertCredentials(ScramMechanism mechanism, Optional<Map<String, ScramCredentialData>> users) {

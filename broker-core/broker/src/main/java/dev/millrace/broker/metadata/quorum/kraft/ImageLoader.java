@@ -4,8 +4,10 @@ import dev.millrace.broker.config.QuorumSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.statemachine.Loop;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
@@ -34,12 +36,16 @@ public final class ImageLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ImageLoader.class);
     private static final int SNAPSHOT_BATCH_RECORDS = 1024;
 
+    private record Waiter(long offset, CompletableFuture<Void> loaded) {}
+
     private final RaftNode raft;
     private final QuorumSettings settings;
     private final Loop loop;
     private final Executor diskPool;
     private final Consumer<ImageChange> onChange;
     private final MetadataBatchLoader batches;
+    private final List<Waiter> waiters = new ArrayList<>();
+    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private volatile MetadataImage loaded = MetadataImage.EMPTY;
     private ClusterImage converted;
     private long bytesSinceSnapshot;
@@ -78,12 +84,42 @@ public final class ImageLoader {
                 .toList();
     }
 
+    /** Completes on the loop once an image has reached the first high watermark that this node has learned. Any thread. */
+    public CompletableFuture<Void> caughtUp() {
+        return caughtUp;
+    }
+
+    /** Completes on the loop once an image has everything that this node knows to be committed now. Any thread. */
+    public CompletableFuture<Void> whenCommittedIsLoaded() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        raft.environment().loop().execute(() -> awaitHighWatermark(done));
+        return done;
+    }
+
+    /** Quorum loop only. */
+    private void awaitHighWatermark(CompletableFuture<Void> done) {
+        Waiter waiter = new Waiter(raft.client().highWatermark().orElse(0) - 1, done);
+        loop.execute(() -> {
+            waiters.add(waiter);
+            releaseWaiters();
+        });
+    }
+
+    private void releaseWaiters() {
+        List<Waiter> due = waiters.stream()
+                .filter(waiter -> waiter.offset() <= loaded.offset())
+                .toList();
+        waiters.removeAll(due);
+        due.forEach(waiter -> waiter.loaded().complete(null));
+    }
+
     private void publish(MetadataImage image) {
         ImageChange change = new ImageConversion(loaded, image, converted)
                 .build(raft.client().kraftVersion());
         loaded = image;
         converted = change.after();
         onChange.accept(change);
+        releaseWaiters();
     }
 
     private void maybeSnapshot(MetadataImage image, long newBytes) {
@@ -130,8 +166,14 @@ public final class ImageLoader {
 
     /** Called on the quorum loop. kafka-raft delivers nothing more until a reader is closed. */
     private final class Commits implements RaftClient.Listener<ApiMessageAndVersion> {
+        private boolean committed;
+
         @Override
         public void handleCommit(org.apache.kafka.raft.BatchReader<ApiMessageAndVersion> reader) {
+            if (!committed) {
+                committed = true;
+                awaitHighWatermark(caughtUp);
+            }
             load(reader::close, () -> loadBatches(reader));
         }
 

@@ -2,6 +2,9 @@ package dev.millrace.broker.metadata.quorum.kraft;
 
 import dev.millrace.broker.peer.PeerNetwork;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -31,18 +34,22 @@ import org.apache.kafka.raft.RaftUtil;
 
 /** Sends the requests of kafka-raft over the {@link PeerNetwork}. Quorum loop only. */
 final class RaftChannel implements NetworkChannel {
+    /** kafka-raft would end the node over these errors, though the fault may be in the settings of the other one. */
+    private static final List<Errors> REFUSALS =
+            List.of(Errors.INCONSISTENT_CLUSTER_ID, Errors.CLUSTER_AUTHORIZATION_FAILED);
+
     private final PeerNetwork network;
     private final ListenerName listener;
     private final int timeoutMs;
-    private final Consumer<Node> onOtherCluster;
+    private final BiConsumer<Node, Errors> onRefused;
     private int correlationId;
 
-    /** @param onOtherCluster gets a node that belongs to another cluster, on any thread */
-    RaftChannel(PeerNetwork network, ListenerName listener, int timeoutMs, Consumer<Node> onOtherCluster) {
+    /** @param onRefused gets a node that belongs to another cluster or denies this one CLUSTER_ACTION, on any thread */
+    RaftChannel(PeerNetwork network, ListenerName listener, int timeoutMs, BiConsumer<Node, Errors> onRefused) {
         this.network = network;
         this.listener = listener;
         this.timeoutMs = timeoutMs;
-        this.onOtherCluster = onOtherCluster;
+        this.onRefused = onRefused;
     }
 
     @Override
@@ -66,8 +73,11 @@ final class RaftChannel implements NetworkChannel {
                 timeoutMs,
                 ResponseCallback.of(
                         response -> {
-                            if (response.errorCounts().containsKey(Errors.INCONSISTENT_CLUSTER_ID)) {
-                                onOtherCluster.accept(request.destination());
+                            Optional<Errors> refusal = REFUSALS.stream()
+                                    .filter(response.errorCounts()::containsKey)
+                                    .findFirst();
+                            if (refusal.isPresent()) {
+                                onRefused.accept(request.destination(), refusal.get());
                                 complete.accept(RaftUtil.errorResponse(key, Errors.BROKER_NOT_AVAILABLE));
                             } else {
                                 complete.accept(response.data());

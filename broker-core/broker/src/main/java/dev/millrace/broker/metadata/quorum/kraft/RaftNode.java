@@ -106,10 +106,7 @@ public final class RaftNode {
             member.directoryId(),
             MetadataRecordSerde.INSTANCE,
             new RaftChannel(
-                    environment.network().countedIn(traffic),
-                    listener,
-                    config.requestTimeoutMs(),
-                    this::onOtherCluster),
+                    environment.network().countedIn(traffic), listener, config.requestTimeoutMs(), this::onRefused),
             driver,
             log,
             new SmallBuffers(),
@@ -145,9 +142,14 @@ public final class RaftNode {
         return InetSocketAddress.createUnresolved(node.host(), node.port());
     }
 
-    private void onOtherCluster(Node node) {
+    private void onRefused(Node node, Errors error) {
         String address = Utils.formatAddress(node.host(), node.port());
-        if (strangers.add(address)) {
+        if (!strangers.add(address + " " + error)) {
+            return;
+        }
+        if (error == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+            LOG.error("{} refuses this node's requests: add this node's principal to its super.users", address);
+        } else {
             LOG.error(
                     "{} belongs to another cluster than this node's data, {}: correct the controller.quorum settings or log.dirs",
                     address,

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ClientQuotaRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 import org.apache.kafka.image.ClientQuotaImage;
 import org.apache.kafka.metadata.ScramCredentialData;
+import org.apache.kafka.metadata.authorizer.StandardAcl;
+import org.apache.kafka.metadata.authorizer.StandardAclWithId;
 import org.apache.kafka.metadata.bootstrap.BootstrapMetadata;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
@@ -49,6 +53,11 @@ final class StandaloneRecords {
                 .credentials()
                 .forEach((user, credentials) ->
                         credentials.forEach((mechanism, text) -> all.addCredential(user, mechanism, text)));
+        for (AclBinding acl : image.clients().acls()) {
+            // An id has to be unique only among the ACLs.
+            Uuid id = new Uuid(image.version(), all.records.size());
+            all.add(new StandardAclWithId(id, StandardAcl.fromAclBinding(acl)).toRecord());
+        }
         if (image.nextProducerId() > 0) {
             all.add(new ProducerIdsRecord()
                     .setBrokerId(-1)
