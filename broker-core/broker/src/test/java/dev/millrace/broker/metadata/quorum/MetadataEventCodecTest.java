@@ -14,14 +14,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
 class MetadataEventCodecTest {
 
     private static final Uuid ID = new Uuid(1, -2);
     private static final PartitionImage PARTITION = new PartitionImage(3, 2, 7, 9, List.of(2, 300, 1), List.of(2, 1));
+
+    private static final AclBinding ACL = new AclBinding(
+            new ResourcePattern(ResourceType.GROUP, "größe-", PatternType.PREFIXED),
+            new AccessControlEntry("User:ann", "10.0.0.7", AclOperation.READ, AclPermissionType.DENY));
 
     private static final MetadataEntry EVERYTHING = new MetadataEntry(
             5,
@@ -53,7 +64,9 @@ class MetadataEventCodecTest {
                             "connection_creation_rate",
                             null),
                     new MetadataEvent.UserScramCredentialChanged("u", "SCRAM-SHA-256", "salt=x"),
-                    new MetadataEvent.UserScramCredentialChanged("u", "SCRAM-SHA-512", null)));
+                    new MetadataEvent.UserScramCredentialChanged("u", "SCRAM-SHA-512", null),
+                    new MetadataEvent.AclCreated(ACL),
+                    new MetadataEvent.AclDeleted(ACL)));
 
     @Test
     void decodes_what_it_encodes() throws IOException {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,16 @@ class SingleNodeMetadataLogTest implements MetadataLog.Listener {
         log = SingleNodeMetadataLog.open(disk, loop, diskPool);
         told.clear();
         log.start(this);
+    }
+
+    @Test
+    void refuses_an_entry_that_is_too_large_and_goes_on() {
+        assertThatThrownBy(() -> append("x".repeat(32 << 20))).isInstanceOf(RecordTooLargeException.class);
+
+        append("a");
+        settle();
+
+        assertThat(told).containsExactly("a");
     }
 
     @Test
