@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The first phase of a node in a cluster: it answers on the controller listener, and finds its cluster unless its data names one. */
 final class QuorumEntry {
-    final ControllerApis apis = new ControllerApis();
+    final ControllerApis apis = new ControllerApis(() -> this.image);
     final BrokerConfig config;
     final ClusterSettings settings;
     final NodeEnvironment environment;
     final PeerNetwork network;
     final PrincipalSerdes principals;
 
-    /** For the features in ApiVersions. */
+    /** For the features in ApiVersions, and for the access rules. */
     volatile ClusterImage image = ClusterImage.empty("");
 
     QuorumEntry(BrokerConfig config, NodeEnvironment environment, PeerNetwork network) {

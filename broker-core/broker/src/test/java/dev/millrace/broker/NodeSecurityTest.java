@@ -27,8 +27,6 @@ class NodeSecurityTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
-                BROKER + "authorizer.class.name=a.B | authorizer.class.name is set, but this node would ignore ACLs",
                 "listeners=SSL://:1;listener.name.SSL.ssl.client.auth=required | listener.name.SSL.ssl.client.auth names no listener",
                 "listeners=SSL://:1;listener.name.outer.ssl.client.auth=required | listener.name.outer.ssl.client.auth names no listener",
                 "listeners=SSL://:1;listener.name.ssl.ssl.client.auth=true | listener.name.ssl.ssl.client.auth=true: expected",

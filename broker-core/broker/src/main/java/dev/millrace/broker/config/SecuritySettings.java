@@ -24,15 +24,10 @@ public final class SecuritySettings {
     /** @param applies whether Kafka would act on the value with these listeners */
     private record Unenforced(String name, BiPredicate<String, SecuritySettings> applies, String reason) {}
 
-    private static final List<Unenforced> UNENFORCED = List.of(
-            new Unenforced(
-                    "authorizer.class.name",
-                    (value, node) -> true,
-                    "this node would ignore ACLs and admit every request; remove the setting, or keep Apache Kafka"),
-            new Unenforced(
-                    "delegation.token.secret.key",
-                    (value, node) -> node.listeners.values().stream().anyMatch(SecuritySettings::usesSasl),
-                    "this node neither issues nor accepts delegation tokens; remove the setting, or keep Apache Kafka"));
+    private static final List<Unenforced> UNENFORCED = List.of(new Unenforced(
+            "delegation.token.secret.key",
+            (value, node) -> node.listeners.values().stream().anyMatch(SecuritySettings::usesSasl),
+            "this node neither issues nor accepts delegation tokens; remove the setting, or keep Apache Kafka"));
 
     private final Settings settings;
     private final Map<String, SecurityProtocol> listeners;

@@ -62,12 +62,16 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest, Alter
             }
         }
         context.metadata()
-                .submit(new AlterConfigs(
-                        alterations, request.body().data().validateOnly(), new MappedCallback<>(callback, outcomes -> {
-                            AlterConfigsResponseData response = response(outcomes);
-                            response.responses().addAll(unknown);
-                            return response;
-                        })));
+                .submit(
+                        new AlterConfigs(
+                                alterations,
+                                request.body().data().validateOnly(),
+                                new MappedCallback<>(callback, outcomes -> {
+                                    AlterConfigsResponseData response = response(outcomes);
+                                    response.responses().addAll(unknown);
+                                    return response;
+                                })),
+                        request);
     }
 
     private static AlterConfigsResponseData response(List<AlterConfigs.Outcome> outcomes) {

@@ -69,13 +69,17 @@ final class IncrementalAlterConfigsHandler
             }
         }
         context.metadata()
-                .submit(new AlterConfigs(
-                        alterations, request.body().data().validateOnly(), new MappedCallback<>(callback, decided -> {
-                            outcomes.addAll(decided);
-                            IncrementalAlterConfigsResponseData response = response(outcomes);
-                            response.responses().addAll(unknown);
-                            return response;
-                        })));
+                .submit(
+                        new AlterConfigs(
+                                alterations,
+                                request.body().data().validateOnly(),
+                                new MappedCallback<>(callback, decided -> {
+                                    outcomes.addAll(decided);
+                                    IncrementalAlterConfigsResponseData response = response(outcomes);
+                                    response.responses().addAll(unknown);
+                                    return response;
+                                })),
+                        request);
     }
 
     private AlterConfigs.Outcome alterLoggers(AlterConfigs.Alteration alteration, boolean validateOnly) {

@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.controller;
 
+import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
@@ -11,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -43,10 +44,13 @@ public final class ControllerApis {
     }
 
     private final Map<ApiKeys, Operation> operations = new EnumMap<>(ApiKeys.class);
+    private final Supplier<ClusterImage> image;
     private volatile @Nullable DescribeClusterResponseData undecided;
     private volatile @Nullable ControllerContext context;
 
-    public ControllerApis() {
+    /** @param image supplies the topics for the access rules */
+    public ControllerApis(Supplier<ClusterImage> image) {
+        this.image = image;
         RAFT.forEach(key -> operations.put(key, NodeOperations::raft));
         operations.put(ApiKeys.DESCRIBE_CLUSTER, NodeOperations::describeCluster);
         operations.put(ApiKeys.BROKER_REGISTRATION, NodeOperations::registerBroker);
@@ -126,7 +130,7 @@ public final class ControllerApis {
             implements ApiHandler<AbstractRequest, ApiMessage> {
         @Override
         public AccessRule<AbstractRequest, ApiMessage> rule() {
-            return AccessRule.cluster(AclOperation.CLUSTER_ACTION);
+            return ControllerRules.of(key, apis.image);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.millrace.broker.request.topic;
 
 import dev.millrace.broker.metadata.MetadataService;
 import dev.millrace.broker.metadata.command.CreateTopics;
+import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.Collection;
@@ -44,12 +45,13 @@ public final class AutoTopicCreation {
      * Creates topics and answers with the errors, by topic. Topics that another request has created in the meantime are
      * no error.
      */
-    void create(Collection<String> names, ResponseCallback<Map<String, ApiException>> callback) {
+    void create(Collection<String> names, ApiRequest<?> caller, ResponseCallback<Map<String, ApiException>> callback) {
         List<CreateTopics.NewTopic> topics = names.stream()
                 .filter(name -> !isUnsupported(name))
                 .map(this::describe)
                 .toList();
-        metadata.submit(new CreateTopics(topics, false, new MappedCallback<>(callback, AutoTopicCreation::errors)));
+        metadata.submit(
+                new CreateTopics(topics, false, new MappedCallback<>(callback, AutoTopicCreation::errors)), caller);
     }
 
     /** Returns whether this is an internal topic that this broker can't create. */

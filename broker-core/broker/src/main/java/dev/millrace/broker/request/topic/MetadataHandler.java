@@ -65,7 +65,7 @@ final class MetadataHandler implements CheckingHandler<MetadataRequest, Metadata
         if (creatable.isEmpty()) {
             callback.answer(answer.apply(Map.of()));
         } else {
-            creation.create(creatable, new MappedCallback<>(callback, answer));
+            creation.create(creatable, request, new MappedCallback<>(callback, answer));
         }
     }
 
