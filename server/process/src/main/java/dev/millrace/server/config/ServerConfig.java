@@ -136,11 +136,19 @@ public final class ServerConfig {
      * @throws UserError when the file can't be read or an override has another form
      */
     public static ServerConfig load(@Nullable Path file, List<String> overrides) {
-        Map<String, String> settings = file == null ? WITHOUT_FILE : PropertiesFile.read(file);
+        Map<String, String> settings = file == null ? WITHOUT_FILE : read(file);
         Map<String, String> overriding = parseOverrides(overrides);
         return WorkerFile.is(settings)
                 ? of(WorkerFile.toServerSettings(settings), WorkerFile.toServerOverrides(overriding))
                 : of(settings, overriding);
+    }
+
+    /** Replaces {@code ${config.dir}}, so that a folder with settings and certificates works wherever it is. */
+    private static Map<String, String> read(Path file) {
+        Map<String, String> settings = PropertiesFile.read(file);
+        String folder = String.valueOf(file.toAbsolutePath().getParent());
+        settings.replaceAll((key, value) -> value.replace("${config.dir}", folder));
+        return settings;
     }
 
     /**

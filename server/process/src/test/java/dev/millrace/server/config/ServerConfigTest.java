@@ -47,6 +47,13 @@ class ServerConfigTest {
     }
 
     @Test
+    void a_file_can_name_its_own_folder() throws IOException {
+        Path file = Files.writeString(folder.resolve("server.properties"), "log.dirs=${config.dir}/data\n");
+
+        assertThat(ServerConfig.load(file, List.of()).broker()).containsEntry("log.dirs", folder + "/data");
+    }
+
+    @Test
     void an_override_goes_before_the_file() throws IOException {
         Path file = Files.writeString(folder.resolve("server.properties"), "node.id=1\nnum.partitions = 3\n");
         assertThat(ServerConfig.load(file, List.of("node.id=7")).broker())
