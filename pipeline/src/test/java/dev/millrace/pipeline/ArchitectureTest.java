@@ -13,8 +13,8 @@ import java.util.List;
 class ArchitectureTest {
 
     /** In the order of a pipeline's way. */
-    private static final List<String> PACKAGES =
-            List.of("declaration", "show", "code", "graph", "end", "job", "plan", "rollout", "report", "testing");
+    private static final List<String> PACKAGES = List.of(
+            "declaration", "show", "code", "graph", "end", "job", "plan", "rights", "rollout", "report", "testing");
 
     @ArchTest
     static final ArchRule packages_use_those_before_them_only = layers();

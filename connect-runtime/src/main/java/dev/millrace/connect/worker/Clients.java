@@ -275,7 +275,7 @@ public final class Clients {
     }
 
     /** Returns the id that Kafka Connect uses, so that workers of either kind fence each other's tasks. */
-    static String transactionalId(String groupId, TaskId task) {
+    public static String transactionalId(String groupId, TaskId task) {
         return groupId + "-" + task;
     }
 

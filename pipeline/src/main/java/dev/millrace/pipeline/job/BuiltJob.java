@@ -101,7 +101,11 @@ record BuiltJob(
                 application,
                 application::close,
                 new JobInspection(
-                        topics, topology.holdsResults(), topology.plan().hasBackfills(), application.stateOutline()),
+                        topics,
+                        topology.holdsResults(),
+                        topology.plan().hasBackfills(),
+                        JobInspection.isTransactional(config),
+                        application.stateOutline()),
                 true,
                 layout -> JobTopology.of((InternalTopics) layout));
     }

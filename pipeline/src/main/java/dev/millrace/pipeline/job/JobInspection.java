@@ -3,17 +3,26 @@ package dev.millrace.pipeline.job;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.streams.StreamsConfig;
 import dev.millrace.streams.evolution.StateOutline;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The properties of a job's topology.
  *
  * @param holdsResults whether an operator holds results back until the input ends
  * @param hasBackfills whether an added operator may have to process the rows of a table
+ * @param transactional whether it processes exactly once
  * @param state the facts that decide which state the job continues
  */
-public record JobInspection(JobTopics topics, boolean holdsResults, boolean hasBackfills, StateOutline state) {
+public record JobInspection(
+        JobTopics topics, boolean holdsResults, boolean hasBackfills, boolean transactional, StateOutline state) {
+
+    /** Takes the complete config, which a job's code may have changed. */
+    static boolean isTransactional(Map<?, ?> config) {
+        return StreamsConfig.EXACTLY_ONCE_V2.equals(config.get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG));
+    }
 
     /**
      * Builds a job's topology and checks its settings, without brokers.

@@ -40,7 +40,8 @@ final class KafkaJobs {
         return new BuiltJob(
                 application,
                 streams::close,
-                new JobInspection(topics, false, false, application.stateOutline()),
+                new JobInspection(
+                        topics, false, false, JobInspection.isTransactional(config), application.stateOutline()),
                 false,
                 layout -> KafkaJobTopology.of(description, layout));
     }

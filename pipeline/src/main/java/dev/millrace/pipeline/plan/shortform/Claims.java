@@ -11,6 +11,11 @@ import java.util.Map;
 public final class Claims {
     private Claims() {}
 
+    /** Returns the topics that any source writes; none if they are not known before it runs. */
+    public static List<Topics> topicsOf(Map<String, String> source) {
+        return Writer.topicsOf(Types.ofSource(source), source);
+    }
+
     /** Returns the known topics of each short-form source, by its connector's name. A prefix ends with {@code *}. */
     public static Map<String, List<String>> ofSources(Pipeline expanded) {
         Map<String, List<String>> claims = new HashMap<>();

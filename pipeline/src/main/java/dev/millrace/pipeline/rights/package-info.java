@@ -1,0 +1,2 @@
+/** The least ACLs that a pipeline needs. */
+package dev.millrace.pipeline.rights;
