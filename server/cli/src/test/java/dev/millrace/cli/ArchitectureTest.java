@@ -20,6 +20,10 @@ class ArchitectureTest {
             .definedBy("dev.millrace.cli.run..")
             .layer("cluster")
             .definedBy("dev.millrace.cli.cluster..")
+            .layer("secure")
+            .definedBy("dev.millrace.cli.secure..")
+            .layer("users")
+            .definedBy("dev.millrace.cli.users..")
             .layer("survey")
             .definedBy("dev.millrace.cli.survey..")
             .layer("offsets")
@@ -36,6 +40,10 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("cluster")
             .mayOnlyBeAccessedByLayers("command")
+            .whereLayer("secure")
+            .mayOnlyBeAccessedByLayers("command", "cluster")
+            .whereLayer("users")
+            .mayOnlyBeAccessedByLayers("command", "secure")
             .whereLayer("survey")
             .mayOnlyBeAccessedByLayers("command")
             .whereLayer("offsets")
@@ -45,7 +53,7 @@ class ArchitectureTest {
             .whereLayer("client")
             .mayOnlyBeAccessedByLayers("command", "offsets", "deploy", "survey")
             .whereLayer("access")
-            .mayOnlyBeAccessedByLayers("command", "run", "cluster", "survey", "client");
+            .mayOnlyBeAccessedByLayers("command", "run", "cluster", "secure", "survey", "client");
 
     @ArchTest
     static final ArchRule only_the_commands_know_how_arguments_are_parsed = noClasses()
@@ -62,7 +70,8 @@ class ArchitectureTest {
                     "dev.millrace.cli.main..",
                     "dev.millrace.cli.command..",
                     "dev.millrace.cli.run..",
-                    "dev.millrace.cli.access..")
+                    "dev.millrace.cli.access..",
+                    "dev.millrace.cli.secure..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -67,6 +67,11 @@ public final class LoginFile {
         return Optional.ofNullable(warning);
     }
 
+    /** Returns all settings, with their secrets. */
+    public Map<String, String> settings() {
+        return settings;
+    }
+
     public Optional<String> bootstrapServers() {
         return Optional.ofNullable(settings.get(BOOTSTRAP_SERVERS_CONFIG));
     }

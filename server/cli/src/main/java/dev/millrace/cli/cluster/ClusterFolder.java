@@ -1,5 +1,6 @@
 package dev.millrace.cli.cluster;
 
+import dev.millrace.cli.secure.SecureFolder;
 import dev.millrace.server.UserError;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,7 +36,8 @@ record ClusterFolder(Path path) {
             return Optional.of(new ClusterLayout(
                     Integer.parseInt(stored.getProperty("nodes", "")),
                     Integer.parseInt(stored.getProperty("base.port", "")),
-                    http));
+                    http,
+                    Boolean.parseBoolean(stored.getProperty("secure"))));
         } catch (IllegalArgumentException e) {
             throw new UserError(file + " is damaged: expected the lines nodes=NUMBER and base.port=PORT", e);
         }
@@ -61,13 +63,22 @@ record ClusterFolder(Path path) {
         }
     }
 
+    SecureFolder secured() {
+        return new SecureFolder(path);
+    }
+
+    /** Stores the layout of a new cluster, and makes the files of a secured one. */
     void store(ClusterLayout layout) throws IOException {
         if (layout().isEmpty()) {
+            if (layout.secure()) {
+                secured().create(layout.securedNodes(), SecureFolder.DAYS);
+            }
             HttpPorts http = layout.http();
             String httpPort = http == null ? "" : portKey(http.kind()) + "=" + http.first() + "\n";
             Files.writeString(
                     path.resolve(LAYOUT),
-                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + httpPort);
+                    "nodes=" + layout.nodes() + "\nbase.port=" + layout.basePort() + "\n" + httpPort
+                            + (layout.secure() ? "secure=true\n" : ""));
         }
     }
 

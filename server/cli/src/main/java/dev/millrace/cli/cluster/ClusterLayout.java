@@ -1,5 +1,6 @@
 package dev.millrace.cli.cluster;
 
+import dev.millrace.cli.secure.SecuredNode;
 import dev.millrace.server.UserError;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -8,41 +9,43 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the roles, ports and settings of a cluster on one machine. Each node has two consecutive ports.
+ * Decides the roles, ports and settings of a cluster on one machine. Each node has two consecutive ports, or three
+ * if it is secured.
  *
  * @param http null for nodes without HTTP
  */
-record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
+record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http, boolean secure) {
 
-    static final ClusterLayout DEFAULT = new ClusterLayout(3, 9092, null);
+    static final ClusterLayout DEFAULT = new ClusterLayout(3, 9092, null, false);
 
     private static final String HOST = "127.0.0.1";
-    private static final int VOTERS_MAX = 5;
-    private static final int REPLICAS_MAX = 3;
     private static final int HTTP_DISTANCE = 9404 - 9092;
     private static final int PORT_MAX = 65_535;
 
     ClusterLayout {
-        if (basePort + 2L * nodes - 1 > PORT_MAX) {
+        long end = basePort + (long) portsOfNode(secure) * nodes;
+        if (end - 1 > PORT_MAX) {
             throw new UserError(nodes + " nodes from port " + basePort + " need ports above " + PORT_MAX
                     + ": lower --base-port or --nodes");
         }
         if (http != null
                 && (http.first() + (long) nodes - 1 > PORT_MAX
-                        || (http.first() < basePort + 2 * nodes && basePort < http.first() + nodes))) {
-            throw new UserError(
-                    http.option() + " " + http.first() + ": expected the first of " + nodes + " ports up to " + PORT_MAX
-                            + ", apart from the nodes' ports " + basePort + " to " + (basePort + 2 * nodes - 1));
+                        || (http.first() < end && basePort < http.first() + nodes))) {
+            throw new UserError(http.option() + " " + http.first() + ": expected the first of " + nodes
+                    + " ports up to " + PORT_MAX + ", apart from the nodes' ports " + basePort + " to " + (end - 1));
         }
+    }
+
+    private static int portsOfNode(boolean secure) {
+        return secure ? 3 : 2;
     }
 
     List<Integer> ids() {
         return IntStream.rangeClosed(1, nodes).boxed().toList();
     }
 
-    /** Returns an odd number: one more voter would tolerate no further failure. */
     int voters() {
-        return Math.min(VOTERS_MAX, nodes % 2 == 0 ? nodes - 1 : nodes);
+        return new ClusterSize(nodes).voters();
     }
 
     boolean isVoter(int id) {
@@ -50,7 +53,10 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
     }
 
     List<Integer> ports(int id) {
-        return isVoter(id) ? List.of(brokerPort(id), controllerPort(id)) : List.of(brokerPort(id));
+        return IntStream.range(brokerPort(id), brokerPort(id + 1))
+                .filter(port -> isVoter(id) || port != controllerPort(id))
+                .boxed()
+                .toList();
     }
 
     /** Returns the URLs of all nodes, separated by commas; null unless they are of one of these kinds. */
@@ -72,16 +78,18 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
      * that clusters side by side don't meet. Adds nothing if no run is left.
      */
     ClusterLayout withDefaultHttp(IntPredicate isFree) {
-        for (int first = basePort + Math.max(HTTP_DISTANCE, 2 * nodes); first + nodes - 1 <= PORT_MAX; first++) {
+        for (int first = basePort + Math.max(HTTP_DISTANCE, portsOfNode(secure) * nodes);
+                first + nodes - 1 <= PORT_MAX;
+                first++) {
             if (IntStream.range(first, first + nodes).allMatch(isFree)) {
-                return new ClusterLayout(nodes, basePort, new HttpPorts(first, HttpPorts.Kind.HTTP));
+                return new ClusterLayout(nodes, basePort, new HttpPorts(first, HttpPorts.Kind.HTTP), secure);
             }
         }
         return this;
     }
 
-    private static String url(HttpPorts http, int id) {
-        return "http://" + HOST + ":" + http.of(id);
+    private String url(HttpPorts http, int id) {
+        return (secure ? "https://" : "http://") + HOST + ":" + http.of(id);
     }
 
     String address(int id) {
@@ -92,17 +100,22 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
         return ids().stream().map(this::address).collect(Collectors.joining(","));
     }
 
-    /** Returns the text of a node's settings file. */
+    /** Returns the nodes of a secured cluster. */
+    List<SecuredNode> securedNodes() {
+        return ids().stream()
+                .map(id -> new SecuredNode(id, List.of(HOST), settings(id)))
+                .toList();
+    }
+
+    /** Returns the text of a node's settings file, without the lines for security. */
     String settings(int id) {
-        int replicas = Math.min(REPLICAS_MAX, nodes);
-        int inSync = Math.max(1, replicas - 1);
         return String.join(
                 "\n",
                 "# Further settings may be added. They apply from the node's next start.",
                 "node.id=" + id,
                 "process.roles=" + (isVoter(id) ? "broker,controller" : "broker")
                         + (http == null ? "" : http.furtherRoles() + "\nhttp.listeners=" + url(http, id)),
-                "listeners=PLAINTEXT://" + address(id) + (isVoter(id) ? ",CONTROLLER://" + controllerAddress(id) : ""),
+                "listeners=" + listeners(id),
                 "controller.quorum.bootstrap.servers="
                         + ids().stream()
                                 .filter(this::isVoter)
@@ -110,12 +123,14 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
                                 .collect(Collectors.joining(",")),
                 "controller.quorum.auto.join.enable=" + isVoter(id),
                 "log.dirs=data",
-                "default.replication.factor=" + replicas,
-                "min.insync.replicas=" + inSync,
-                "offsets.topic.replication.factor=" + replicas,
-                "transaction.state.log.replication.factor=" + replicas,
-                "transaction.state.log.min.isr=" + inSync,
+                new ClusterSize(nodes).replication(),
                 "group.initial.rebalance.delay.ms=0\n");
+    }
+
+    private String listeners(int id) {
+        return secure
+                ? SecuredNode.listeners(HOST, brokerPort(id), isVoter(id))
+                : "PLAINTEXT://" + address(id) + (isVoter(id) ? ",CONTROLLER://" + controllerAddress(id) : "");
     }
 
     private String controllerAddress(int id) {
@@ -123,7 +138,7 @@ record ClusterLayout(int nodes, int basePort, @Nullable HttpPorts http) {
     }
 
     private int brokerPort(int id) {
-        return basePort + 2 * (id - 1);
+        return basePort + portsOfNode(secure) * (id - 1);
     }
 
     private int controllerPort(int id) {

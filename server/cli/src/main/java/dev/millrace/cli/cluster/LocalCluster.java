@@ -1,5 +1,7 @@
 package dev.millrace.cli.cluster;
 
+import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.server.UserError;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,17 +37,23 @@ public final class LocalCluster {
      * @param nodes null for the number of the existing cluster, or the default
      * @param basePort null for the port of the existing cluster, or the default
      * @param http null for those of the existing cluster, or the default
+     * @param secure whether a new cluster is secured; an existing one stays as it is
      */
-    public Report start(Path launcher, @Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http)
+    public Report start(
+            Path launcher,
+            @Nullable Integer nodes,
+            @Nullable Integer basePort,
+            @Nullable HttpPorts http,
+            boolean secure)
             throws IOException, InterruptedException {
         if (folder.layout().isEmpty()) {
             // The lock creates the folder, and a refused start must leave none.
             folder.requireUnused();
-            startable(layout(nodes, basePort, http));
+            startable(layout(nodes, basePort, http, secure));
         }
         Closeable lock = folder.lock();
         try (lock) {
-            ClusterLayout layout = layout(nodes, basePort, http);
+            ClusterLayout layout = layout(nodes, basePort, http, secure);
             List<LocalNode> stopped = startable(layout);
             folder.store(layout);
             for (LocalNode node : stopped) {
@@ -57,14 +65,20 @@ public final class LocalCluster {
         }
     }
 
-    private ClusterLayout layout(@Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http)
+    private ClusterLayout layout(
+            @Nullable Integer nodes, @Nullable Integer basePort, @Nullable HttpPorts http, boolean secure)
             throws IOException {
         Optional<ClusterLayout> stored = folder.layout();
         ClusterLayout known = stored.orElse(ClusterLayout.DEFAULT);
+        if (stored.isPresent() && secure && !known.secure()) {
+            throw new UserError("--secure is for a new cluster, and the one in " + folder.path()
+                    + " is open: name another folder with --data");
+        }
         var wanted = new ClusterLayout(
                 nodes == null ? known.nodes() : nodes,
                 basePort == null ? known.basePort() : basePort,
-                http == null ? known.http() : http);
+                http == null ? known.http() : http,
+                secure || known.secure());
         if (stored.isPresent() && http != null && !http.equals(known.http())) {
             throw new UserError(http.option() + " is for a new cluster: in the server.properties of each node in "
                     + folder.path() + ", " + http.remedy());
@@ -152,16 +166,23 @@ public final class LocalCluster {
         }
     }
 
-    /** Returns the addresses of the running nodes. */
-    public String bootstrapServers() throws IOException {
-        String running = report(folder.requireLayout()).nodes().stream()
+    public boolean exists() throws IOException {
+        return folder.layout().isPresent();
+    }
+
+    /** Returns the running nodes; for a secured cluster, with the login of its administrator. */
+    public BrokerAccess access() throws IOException {
+        ClusterLayout layout = folder.requireLayout();
+        String running = report(layout).nodes().stream()
                 .filter(node -> node.pid() != null)
                 .map(LocalReport.Member::address)
                 .collect(Collectors.joining(","));
         if (running.isEmpty()) {
             throw new UserError("the cluster in " + folder.path() + " is stopped: run 'millrace cluster start'");
         }
-        return running;
+        return layout.secure()
+                ? LoginFile.read(folder.secured().adminFile()).brokers(running)
+                : BrokerAccess.of(running);
     }
 
     private LocalReport report(ClusterLayout layout) throws IOException {
@@ -180,6 +201,7 @@ public final class LocalCluster {
                 layout.bootstrapServers(),
                 layout.urls(HttpPorts.Kind.WORKERS, HttpPorts.Kind.SCHEMAS),
                 layout.urls(HttpPorts.Kind.WORKERS),
+                layout.secure() ? folder.secured().adminFile().toString() : null,
                 members);
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.cli.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.cli.TextTable;
+import dev.millrace.cli.access.LoginFile;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemaRegistryUrl null for a cluster without a schema registry
  * @param workerUrls null for a cluster without workers
+ * @param commandConfig the administrator's login; null for an open cluster
  */
 record LocalReport(
         String data,
         String bootstrapServers,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String schemaRegistryUrl,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String workerUrls,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String commandConfig,
         List<Member> nodes)
         implements Report {
 
@@ -52,8 +55,10 @@ record LocalReport(
         String urls = nodes.stream().map(Member::http).filter(Objects::nonNull).collect(Collectors.joining(","));
         String http = urls.isEmpty() ? "" : "\nconsole and /metrics " + urls;
         String registry = schemaRegistryUrl == null ? "" : "\nschema registry " + schemaRegistryUrl;
+        String login =
+                commandConfig == null ? "" : "\nlog in as admin: set " + LoginFile.VARIABLE + " to " + commandConfig;
         return (table.render() + running + " of " + nodes.size() + " nodes running: bootstrap " + bootstrapServers
-                        + registry + (workerUrls == null ? "" : "\nworkers " + workerUrls) + http)
+                        + registry + (workerUrls == null ? "" : "\nworkers " + workerUrls) + http + login)
                 .lines()
                 .toList();
     }

@@ -1,5 +1,8 @@
 package dev.millrace.cli.main;
 
+import dev.millrace.cli.command.acls.AclsAddCommand;
+import dev.millrace.cli.command.acls.AclsCommand;
+import dev.millrace.cli.command.acls.AclsRevokeCommand;
 import dev.millrace.cli.command.cluster.ClusterRebalanceCommand;
 import dev.millrace.cli.command.cluster.ClusterRemoveCommand;
 import dev.millrace.cli.command.cluster.ClusterStartCommand;
@@ -44,6 +47,12 @@ import dev.millrace.cli.command.schemas.SchemasListCommand;
 import dev.millrace.cli.command.schemas.SchemasRegisterCommand;
 import dev.millrace.cli.command.schemas.SchemasShowCommand;
 import dev.millrace.cli.command.schemas.SchemasVersionsCommand;
+import dev.millrace.cli.command.secure.SecureClientCommand;
+import dev.millrace.cli.command.secure.SecureInitCommand;
+import dev.millrace.cli.command.secure.SecureNodeCommand;
+import dev.millrace.cli.command.secure.SecureRenewCommand;
+import dev.millrace.cli.command.secure.SecureRotateCommand;
+import dev.millrace.cli.command.secure.SecureStatusCommand;
 import dev.millrace.cli.command.server.ServerCommand;
 import dev.millrace.cli.command.topics.TopCommand;
 import dev.millrace.cli.command.topics.TopicsCommand;
@@ -53,8 +62,14 @@ import dev.millrace.cli.command.topics.TopicsDeleteCommand;
 import dev.millrace.cli.command.topics.TopicsDescribeCommand;
 import dev.millrace.cli.command.topics.TopicsEmptyCommand;
 import dev.millrace.cli.command.topics.TopicsGrowCommand;
+import dev.millrace.cli.command.users.UsersAddCommand;
+import dev.millrace.cli.command.users.UsersCommand;
+import dev.millrace.cli.command.users.UsersPasswordCommand;
+import dev.millrace.cli.command.users.UsersRemoveCommand;
+import dev.millrace.cli.command.users.UsersRoleCommand;
 import dev.millrace.connect.plan.TargetState;
 import java.util.List;
+import org.apache.kafka.common.acl.AclPermissionType;
 
 /**
  * Lists the commands by task, in the order of the help. A name of two words is a subcommand, and its first word may be a
@@ -67,8 +82,14 @@ final class Commands {
     static List<Task> tasks() {
         return List.of(
                 Task.of("Build", "show or copy data", new PreviewCommand(), new CopyCommand()),
-                Task.of("Build", "write and run a pipeline", new InitCommand(), new RunCommand()),
-                Task.of("Build", "check a pipeline", new LintCommand(), new ExplainCommand(), new TestCommand()),
+                Task.of(
+                        "Build",
+                        "write, run, check pipelines",
+                        new InitCommand(),
+                        new RunCommand(),
+                        new LintCommand(),
+                        new ExplainCommand(),
+                        new TestCommand()),
                 Task.of(
                         "Deploy",
                         "change what a server runs",
@@ -107,8 +128,13 @@ final class Commands {
                         new DlqListCommand(),
                         new DlqShowCommand(),
                         new DlqReplayCommand()),
-                Task.of("Data", "read and write records", new TailCommand(), new ProduceCommand()),
-                Task.of("Data", "see topics", new TopicsCommand(), new TopicsDescribeCommand()),
+                Task.of(
+                        "Data",
+                        "see topics and records",
+                        new TopicsCommand(),
+                        new TopicsDescribeCommand(),
+                        new TailCommand(),
+                        new ProduceCommand()),
                 Task.of(
                         "Data",
                         "change topics",
@@ -138,7 +164,13 @@ final class Commands {
                         new SchemasRegisterCommand(),
                         new SchemasCompatibilityCommand(),
                         new SchemasDeleteCommand()),
-                Task.of("Set up", "start a server", new ServerCommand()),
+                Task.of(
+                        "Set up",
+                        "start a server, add to it",
+                        new ServerCommand(),
+                        new PluginInstallCommand(),
+                        new PluginListCommand(),
+                        new CompletionCommand()),
                 Task.of(
                         "Set up",
                         "run a cluster",
@@ -148,11 +180,29 @@ final class Commands {
                         new ClusterRebalanceCommand(),
                         new ClusterRemoveCommand()),
                 Task.of(
-                        "Set up",
-                        "add plugins or completion",
-                        new PluginInstallCommand(),
-                        new PluginListCommand(),
-                        new CompletionCommand()));
+                        "Secure",
+                        "make certificates",
+                        new SecureInitCommand(),
+                        new SecureStatusCommand(),
+                        new SecureNodeCommand(),
+                        new SecureClientCommand(),
+                        new SecureRenewCommand(),
+                        new SecureRotateCommand()),
+                Task.of(
+                        "Secure",
+                        "manage users and roles",
+                        new UsersCommand(),
+                        new UsersAddCommand(),
+                        new UsersPasswordCommand(),
+                        new UsersRoleCommand(),
+                        new UsersRemoveCommand()),
+                Task.of(
+                        "Secure",
+                        "manage access rules",
+                        new AclsCommand(),
+                        new AclsAddCommand(AclPermissionType.ALLOW),
+                        new AclsAddCommand(AclPermissionType.DENY),
+                        new AclsRevokeCommand()));
     }
 
     static CommandTree tree() {

@@ -102,6 +102,12 @@ public final class Survey implements AutoCloseable {
         return new LiveFrames(new SharedCluster(client.admin(), client.address(), consumerSettings), worker, filter);
     }
 
+    /** Returns the client, once it has reached the brokers. */
+    public ClusterClient client() {
+        clusterId();
+        return client;
+    }
+
     public TopicChanges topicChanges(boolean dryRun) {
         clusterId();
         return new TopicChanges(client, dryRun);

@@ -23,7 +23,7 @@ class ClusterLayoutTest {
     @CsvSource({"1,1", "2,1", "3,3", "4,3", "5,5", "8,5"})
     void writes_valid_settings_with_an_odd_number_of_voters(int nodes, int voters, @TempDir Path folder)
             throws IOException {
-        var layout = new ClusterLayout(nodes, 41_000, null);
+        var layout = new ClusterLayout(nodes, 41_000, null, false);
         List<ServerConfig> all = new ArrayList<>();
         for (int id : layout.ids()) {
             all.add(ServerConfig.load(Files.writeString(folder.resolve("settings"), layout.settings(id)), List.of()));
@@ -38,7 +38,7 @@ class ClusterLayoutTest {
     @ParameterizedTest
     @ValueSource(ints = {40_998, 41_005, 65_534})
     void refuses_ports_for_schemas_that_are_taken_or_too_high(int port) {
-        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, new HttpPorts(port, HttpPorts.Kind.SCHEMAS)))
+        assertThatThrownBy(() -> new ClusterLayout(3, 41_000, new HttpPorts(port, HttpPorts.Kind.SCHEMAS), false))
                 .hasMessageStartingWith("--schemas-port " + port);
     }
 
@@ -53,7 +53,7 @@ class ClusterLayoutTest {
 
     @Test
     void does_without_http_at_the_end_of_the_ports() {
-        assertThat(new ClusterLayout(3, 65_530, null)
+        assertThat(new ClusterLayout(3, 65_530, null, false)
                         .withDefaultHttp(port -> true)
                         .http())
                 .isNull();
@@ -61,7 +61,7 @@ class ClusterLayoutTest {
 
     @Test
     void gives_each_node_a_worker_on_request() {
-        assertThat(new ClusterLayout(3, 41_000, new HttpPorts(42_000, HttpPorts.Kind.WORKERS))
+        assertThat(new ClusterLayout(3, 41_000, new HttpPorts(42_000, HttpPorts.Kind.WORKERS), false)
                         .settings(2)
                         .lines())
                 .contains("process.roles=broker,controller,connect", "http.listeners=http://127.0.0.1:42001");

@@ -36,7 +36,7 @@ class LocalClusterTest {
     private void start(int nodes) throws Exception {
         Path launcher = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + script + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        cluster().start(launcher, nodes, port, http);
+        cluster().start(launcher, nodes, port, http, false);
     }
 
     @AfterEach
@@ -80,8 +80,21 @@ class LocalClusterTest {
         start(1);
 
         assertThatThrownBy(() -> cluster()
-                        .start(folder.resolve("launcher"), null, null, new HttpPorts(port + 2, HttpPorts.Kind.SCHEMAS)))
+                        .start(
+                                folder.resolve("launcher"),
+                                null,
+                                null,
+                                new HttpPorts(port + 2, HttpPorts.Kind.SCHEMAS),
+                                false))
                 .hasMessageContainingAll("--schemas-port is for a new cluster", "process.roles");
+    }
+
+    @Test
+    void refuses_to_call_an_open_cluster_secure() throws Exception {
+        start(1);
+
+        assertThatThrownBy(() -> cluster().start(folder.resolve("launcher"), null, null, null, true))
+                .hasMessageStartingWith("--secure is for a new cluster");
     }
 
     @Test

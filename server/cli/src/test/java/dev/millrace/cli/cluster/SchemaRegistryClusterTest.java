@@ -75,7 +75,12 @@ class SchemaRegistryClusterTest {
 
     private LocalReport startStoppedNodes() throws IOException, InterruptedException {
         return (LocalReport) new LocalCluster(folder.resolve("cluster"), line -> {})
-                .start(folder.resolve("launcher"), NODES.size(), port, new HttpPorts(port + 6, HttpPorts.Kind.SCHEMAS));
+                .start(
+                        folder.resolve("launcher"),
+                        NODES.size(),
+                        port,
+                        new HttpPorts(port + 6, HttpPorts.Kind.SCHEMAS),
+                        false);
     }
 
     private LocalNode node(int id) {

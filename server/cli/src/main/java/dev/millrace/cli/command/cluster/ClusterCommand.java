@@ -89,8 +89,10 @@ abstract class ClusterCommand implements Command {
         if (named.isPresent() && invocation.has("data")) {
             throw new UsageException("--bootstrap-servers and --data exclude each other");
         }
-        return named.isPresent()
-                ? named.get()
-                : BrokerAccess.of(local(invocation, progress).bootstrapServers());
+        LocalCluster local = local(invocation, progress);
+        if (named.isEmpty() && !invocation.has("data") && !local.exists()) {
+            named = BrokerOptions.ofLogin(invocation);
+        }
+        return named.isPresent() ? named.get() : local.access();
     }
 }

@@ -36,7 +36,11 @@ public final class ClusterStartCommand extends ClusterCommand {
                         .desc("The number of nodes of a new cluster. Default: 3.")
                         .get())
                 .addOption(Command.valued(
-                        "base-port", "PORT", "The first port of a new cluster; each node takes two. Default: 9092."))
+                        "base-port",
+                        "PORT",
+                        "The first port of a new cluster; each node takes two, or three if secured. Default: 9092."))
+                .addOption(Command.flag(
+                        "secure", "Gives a new cluster TLS, logins and ACLs, as 'millrace secure init' does."))
                 .addOptionGroup(
                         new OptionGroup()
                                 .addOption(
@@ -73,6 +77,7 @@ public final class ClusterStartCommand extends ClusterCommand {
                         launcher,
                         invocation.number("nodes", 1).orElse(null),
                         invocation.number("base-port", 1).orElse(null),
-                        http);
+                        http,
+                        invocation.has("secure"));
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.cli.command.pipeline;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.ShellText;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.run.RunOptions;
 import dev.millrace.cli.starter.CopySummary;

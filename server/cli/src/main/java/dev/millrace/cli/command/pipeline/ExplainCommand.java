@@ -2,12 +2,16 @@ package dev.millrace.cli.command.pipeline;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.DeclarationArgument;
 import dev.millrace.cli.command.DryRunOptions;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.run.RunWorker;
+import dev.millrace.cli.users.Principals;
+import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.DefaultRegistry;
@@ -16,12 +20,19 @@ import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
+import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.pipeline.rights.PipelineRights;
+import dev.millrace.pipeline.rights.Rights;
 import dev.millrace.server.UserError;
+import dev.millrace.server.config.ProcessAcls;
+import dev.millrace.server.config.RegistrySettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** {@code millrace explain}: prints the topics and plain connectors that a pipeline's sources and sinks stand for. */
 public final class ExplainCommand extends ResultCommand {
@@ -41,26 +52,39 @@ public final class ExplainCommand extends ResultCommand {
 
     @Override
     public String description() {
-        return "Prints a pipeline with its sources and sinks as plain connectors; as JSON, for Kafka Connect.";
+        return "Prints a pipeline with its sources and sinks as plain connectors; as JSON, for Kafka Connect. With --acls: the least rights that it needs.";
     }
 
     @Override
     protected Options ownOptions() {
-        return DryRunOptions.options();
+        return DryRunOptions.options()
+                .addOption(Command.flag(
+                        "acls", "Print the rights for 'millrace run' on a cluster, and the commands that grant them."))
+                .addOption(Command.valued("user", "USER", "The user in these commands. Default: the pipeline's name."))
+                .addOptionGroup(new OptionGroup()
+                        .addOption(Command.flag(
+                                "deployed",
+                                "Print the rights for 'millrace apply' instead, on the workers of --config."))
+                        .addOption(Command.flag(
+                                "own-registry",
+                                "The run keeps schemas itself, since its login file names no registry.")));
     }
 
     @Override
     protected Result run(Invocation invocation) throws UsageException {
         invocation.requiredArgument("PIPELINE");
+        if (invocation.has("acls")) {
+            return rights(invocation);
+        }
+        for (String option : List.of("user", "deployed", "own-registry")) {
+            if (invocation.has(option)) {
+                throw new UsageException("--" + option + " needs --acls");
+            }
+        }
         // Workers fill in no variables.
         Map<String, String> given = invocation.wantsJson() ? Map.of() : Map.of("data.dir", PipelineText.DATA_DIR);
-        Pipeline pipeline = Planner.plan(DeclarationArgument.read(invocation, given), job -> false)
-                .declaration()
-                .pipeline();
-        if (pipeline == null) {
-            throw new UserError(DeclarationArgument.path(invocation)
-                    + " is no pipeline: name a YAML file, or a folder with a " + PipelineFile.NAME);
-        }
+        Pipeline pipeline =
+                pipeline(invocation, Planner.plan(DeclarationArgument.read(invocation, given), job -> false));
         Map<String, Map<String, String>> masked =
                 ConnectorCheck.masked(DryRunOptions.worker(invocation), pipeline.connectors());
         String text = PipelineText.of(pipeline, config -> requireNonNull(masked.get(config.get("name"))));
@@ -73,6 +97,41 @@ public final class ExplainCommand extends ResultCommand {
         List<Body> bodies = new ArrayList<>();
         masked.forEach((name, config) -> bodies.add(new Body(name, config)));
         return new Result(bodies, text.lines().toList());
+    }
+
+    private static Pipeline pipeline(Invocation invocation, Plan plan) throws UsageException {
+        Pipeline pipeline = plan.declaration().pipeline();
+        if (pipeline == null) {
+            throw new UserError(DeclarationArgument.path(invocation)
+                    + " is no pipeline: name a YAML file, or a folder with a " + PipelineFile.NAME);
+        }
+        return pipeline;
+    }
+
+    private static Result rights(Invocation invocation) throws UsageException {
+        Plan plan = Planner.plan(DeclarationArgument.read(invocation, Map.of("data.dir", PipelineText.DATA_DIR)));
+        KafkaPrincipal user = Principals.of(
+                invocation.value("user").orElse(pipeline(invocation, plan).name()));
+        Rights rights;
+        HttpRole role = null;
+        if (invocation.has("deployed")) {
+            // A worker's own registry asks its connectors and jobs for no role.
+            rights = PipelineRights.ofParts(plan, DryRunOptions.worker(invocation));
+        } else if (invocation.has("config")) {
+            throw new UsageException("--config describes workers, which a run does not use: add --deployed");
+        } else {
+            RunWorker run = RunWorker.of(plan, invocation.values("override"));
+            rights = PipelineRights.ofRun(plan, run.worker());
+            if (PipelineRights.usesRegistry(plan) && invocation.has("own-registry")) {
+                ProcessAcls.registry(RegistrySettings.of(run.server()).topic(), user.toString())
+                        .forEach(acl ->
+                                rights.add("Avro", acl.pattern(), acl.entry().operation()));
+            } else if (PipelineRights.usesRegistry(plan)) {
+                role = HttpRole.LOOK;
+            }
+        }
+        rights.notes().forEach(note -> invocation.progress("note: " + note));
+        return RightsText.of(rights, role, user);
     }
 
     private static List<String> notesForKafkaConnect(Pipeline pipeline) {

@@ -1,0 +1,2 @@
+/** The commands of {@code millrace acls}. */
+package dev.millrace.cli.command.acls;

@@ -1,0 +1,41 @@
+package dev.millrace.cli.command.secure;
+
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.secure.SecureFolder;
+import java.io.IOException;
+import java.util.List;
+import org.apache.commons.cli.Options;
+
+/** {@code millrace secure client}: makes a client's certificate. */
+public final class SecureClientCommand extends SecureCommand {
+    @Override
+    public String name() {
+        return "secure client";
+    }
+
+    @Override
+    public String arguments() {
+        return "USER";
+    }
+
+    @Override
+    public String description() {
+        return "Makes a certificate with which a client logs in as this user, without a password.";
+    }
+
+    @Override
+    protected Options ownOptions() {
+        return new Options().addOption(daysOption());
+    }
+
+    @Override
+    Result run(Invocation invocation, SecureFolder folder) throws UsageException, IOException {
+        String user = invocation.requiredArgument("USER");
+        folder.addClient(user, days(invocation));
+        return written(
+                List.of(folder.clientKey(user), folder.clientFile(user)),
+                "It has the rights of user " + user + ": see 'millrace acls grant' and 'millrace users role'.");
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands of {@code millrace secure}. */
+package dev.millrace.cli.command.secure;

@@ -1,0 +1,2 @@
+/** The commands of {@code millrace users}. */
+package dev.millrace.cli.command.users;
