@@ -85,9 +85,9 @@ public final class PipelineRights {
     private void addParts() {
         pipeline.topics().forEach((name, topic) -> {
             known.add(Topics.one(name));
-            rights.add("topics:", literal(TOPIC, name), CREATE);
+            rights.add("declared", literal(TOPIC, name), CREATE);
             if (!topic.config().isEmpty()) {
-                rights.add("topics:", literal(TOPIC, name), DESCRIBE_CONFIGS);
+                rights.add("declared", literal(TOPIC, name), DESCRIBE_CONFIGS);
             }
         });
         List<Part> parts = plan.graph().parts().stream().filter(this::isHere).toList();

@@ -75,7 +75,12 @@ public final class UsersRoleCommand extends AccountsCommand {
         return changed(
                 invocation,
                 new UserChange(name(user), arguments.get(1), null),
-                List.of("the role of " + name(user) + " " + is(invocation) + " " + arguments.get(1)));
+                List.of("the role of " + name(user) + " " + is(invocation) + " " + arguments.get(1)
+                        + accounts.present()
+                                .roleOf(user)
+                                .filter(before -> !role.equals(Optional.of(before)))
+                                .map(before -> " in place of " + before)
+                                .orElse("")));
     }
 
     private static void requireOnlyRole(AclBinding acl) {
