@@ -184,9 +184,12 @@ public final class BrokerConfig {
         return nodeId;
     }
 
-    boolean hasAuthorizer() { return hasAuthorizer(settings); }
+    boolean hasAuthorizer() {
+        return hasAuthorizer(settings);
+    }
 
- private static boolean hasAuthorizer(Settings settings) { return !settings.configured().getOrDefault(AuthorizerPlugin.SETTING, "").isEmpty();
+    private static boolean hasAuthorizer(Settings settings) {
+        return !settings.configured().getOrDefault(AuthorizerPlugin.SETTING, "").isEmpty();
     }
 
     /** metric.reporters: class names. */
