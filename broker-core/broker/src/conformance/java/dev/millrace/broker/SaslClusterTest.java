@@ -6,6 +6,7 @@ import static dev.millrace.broker.SaslSettings.jaas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.testing.TestAuthority;
 import dev.millrace.testing.TestTokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes that log in to controllers with SCRAM and to brokers with OAUTHBEARER, in sessions of two seconds. */
+/** Three nodes that log in to controllers with SCRAM and to brokers with OAUTHBEARER, in sessions of two seconds. Both listeners have TLS; only that of the controllers asks for certificates, by its own setting. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 class SaslClusterTest {
@@ -42,7 +43,11 @@ class SaslClusterTest {
         Path token = Files.writeString(folder.resolve("token"), TestTokens.TRUSTED.token("node"));
         String oauth = "listener.name.plaintext.oauthbearer.";
         Map<String, String> settings = new HashMap<>();
-        settings.put("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT");
+        settings.put("listener.security.protocol.map", "PLAINTEXT:SASL_SSL,CONTROLLER:SASL_SSL");
+        settings.putAll(TestAuthority.TRUSTED.issue("CN=node").settings());
+        settings.put("ssl.client.auth", "required");
+        settings.put("listener.name.controller.ssl.client.auth", "required");
+        settings.put("controlled.shutdown.enable", "false");
         settings.put("connections.max.reauth.ms", "2000");
         settings.put("listener.name.plaintext.plain.connections.max.reauth.ms", "0");
         settings.put("sasl.mechanism.controller.protocol", SCRAM);
@@ -58,8 +63,16 @@ class SaslClusterTest {
         settings.put("sasl.oauthbearer.token.endpoint.url", token.toUri().toString());
         settings.put("sasl.oauthbearer.jwks.endpoint.url", TestTokens.TRUSTED.jwksUrl(folder));
         settings.put("sasl.oauthbearer.expected.audience", TestTokens.AUDIENCE);
-        cluster = new RunningCluster(folder, 3, settings, client("PLAIN", "admin", "secret"));
+        cluster = new RunningCluster(folder, 3, settings, overTls(client("PLAIN", "admin", "secret"), false));
         cluster.start(1, 2, 3);
+    }
+
+    private static Map<String, Object> overTls(Map<String, Object> login, boolean withCertificate) {
+        Map<String, Object> settings = new HashMap<>(login);
+        settings.putAll(TestAuthority.TRUSTED.issue("CN=node").settings());
+        settings.keySet().removeIf(name -> !withCertificate && name.startsWith("ssl.keystore."));
+        settings.put("security.protocol", "SASL_SSL");
+        return settings;
     }
 
     @AfterAll
@@ -99,7 +112,7 @@ class SaslClusterTest {
     }
 
     private static void logIn(String setting, String address, String user, String password) throws Exception {
-        Map<String, Object> settings = new HashMap<>(client(SCRAM, user, password));
+        Map<String, Object> settings = overTls(client(SCRAM, user, password), setting.equals("bootstrap.controllers"));
         settings.put(setting, address);
         Admin admin = Admin.create(settings);
         try {

@@ -81,9 +81,6 @@ final class MechanismSettings {
     JaasContext jaas() {
         boolean inline = own(SaslConfigs.SASL_JAAS_CONFIG) != null;
         String file = System.getProperty(JaasUtils.JAVA_LOGIN_CONFIG_PARAM);
-        if (!inline && file == null) {
-            return null;
-        }
         try {
             return JaasContext.loadServerContext(new ListenerName(listener), mechanism, configs);
         } catch (IllegalArgumentException | SecurityException | KafkaException e) {
