@@ -1,11 +1,14 @@
 package dev.millrace.broker.request.security;
 
-import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
+import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
@@ -14,69 +17,77 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /**
- * Handles requests about delegation tokens (keys 38 to 41). Refuses them all: without authentication, all clients are
- * the same user and would share their tokens.
+ * Handles requests about delegation tokens (keys 38 to 41), which are not supported. Refuses them all, with the errors
+ * of an Apache Kafka without delegation.token.secret.key.
  */
-final class DelegationTokenHandler implements ApiHandler<AbstractRequest, ApiMessage> {
-
-    private static final short ERROR = Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code();
+record DelegationTokenHandler(ApiKeys key) implements CheckingHandler<AbstractRequest, ApiMessage> {
 
     private static final short REQUESTER_VERSION_MIN = 3;
 
-    private final ApiKeys key;
-    private final Function<ApiRequest<?>, ApiMessage> answer;
-
-    private DelegationTokenHandler(ApiKeys key, Function<ApiRequest<?>, ApiMessage> answer) {
-        this.key = key;
-        this.answer = answer;
-    }
-
     static List<ApiHandler<?, ?>> handlers() {
         return List.of(
-                new DelegationTokenHandler(ApiKeys.CREATE_DELEGATION_TOKEN, DelegationTokenHandler::refusedToCreate),
-                new DelegationTokenHandler(
-                        ApiKeys.RENEW_DELEGATION_TOKEN, request -> new RenewDelegationTokenResponseData()
-                                .setErrorCode(ERROR)
-                                .setExpiryTimestampMs(-1)),
-                new DelegationTokenHandler(
-                        ApiKeys.EXPIRE_DELEGATION_TOKEN, request -> new ExpireDelegationTokenResponseData()
-                                .setErrorCode(ERROR)
-                                .setExpiryTimestampMs(-1)),
-                new DelegationTokenHandler(
-                        ApiKeys.DESCRIBE_DELEGATION_TOKEN,
-                        request -> new DescribeDelegationTokenResponseData().setErrorCode(ERROR)));
+                new DelegationTokenHandler(ApiKeys.CREATE_DELEGATION_TOKEN),
+                new DelegationTokenHandler(ApiKeys.RENEW_DELEGATION_TOKEN),
+                new DelegationTokenHandler(ApiKeys.EXPIRE_DELEGATION_TOKEN),
+                new DelegationTokenHandler(ApiKeys.DESCRIBE_DELEGATION_TOKEN));
     }
 
-    private static ApiMessage refusedToCreate(ApiRequest<?> request) {
-        String type = request.principal().getPrincipalType();
-        String name = request.principal().getName();
+    @Override
+    public void handle(ApiRequest<AbstractRequest> request, Rights rights, ResponseCallback<ApiMessage> callback) {
+        boolean loggedIn = isLoggedIn(request);
+        Errors error = loggedIn ? Errors.DELEGATION_TOKEN_AUTH_DISABLED : Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
+        long expiryMs = loggedIn ? 0 : -1;
+        callback.answer(
+                switch (key) {
+                    case CREATE_DELEGATION_TOKEN -> refusedToCreate(request, rights, error);
+                    case RENEW_DELEGATION_TOKEN ->
+                        new RenewDelegationTokenResponseData()
+                                .setErrorCode(error.code())
+                                .setExpiryTimestampMs(expiryMs);
+                    case EXPIRE_DELEGATION_TOKEN ->
+                        new ExpireDelegationTokenResponseData()
+                                .setErrorCode(error.code())
+                                .setExpiryTimestampMs(expiryMs);
+                    default -> new DescribeDelegationTokenResponseData().setErrorCode(error.code());
+                });
+    }
+
+    private static boolean isLoggedIn(ApiRequest<?> request) {
+        return switch (request.securityProtocol()) {
+            case PLAINTEXT -> false;
+            case SSL -> !request.principal().equals(KafkaPrincipal.ANONYMOUS);
+            case SASL_PLAINTEXT, SASL_SSL -> true;
+        };
+    }
+
+    private static ApiMessage refusedToCreate(ApiRequest<?> request, Rights rights, Errors error) {
+        CreateDelegationTokenRequestData wanted =
+                (CreateDelegationTokenRequestData) request.body().data();
+        KafkaPrincipal requester = request.principal();
+        KafkaPrincipal owner = wanted.ownerPrincipalName() == null
+                        || wanted.ownerPrincipalName().isEmpty()
+                ? requester
+                : new KafkaPrincipal(
+                        Objects.requireNonNullElse(wanted.ownerPrincipalType(), ""), wanted.ownerPrincipalName());
+        boolean refused = isLoggedIn(request)
+                && !owner.equals(requester)
+                && !rights.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, owner.toString());
+        long timestampMs = isLoggedIn(request) && !refused ? 0 : -1;
         CreateDelegationTokenResponseData answer = new CreateDelegationTokenResponseData()
-                .setErrorCode(ERROR)
-                .setPrincipalType(type)
-                .setPrincipalName(name)
-                .setIssueTimestampMs(-1)
-                .setExpiryTimestampMs(-1)
-                .setMaxTimestampMs(-1);
+                .setErrorCode((refused ? Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED : error).code())
+                .setPrincipalType(owner.getPrincipalType())
+                .setPrincipalName(owner.getName())
+                .setIssueTimestampMs(timestampMs)
+                .setExpiryTimestampMs(timestampMs)
+                .setMaxTimestampMs(timestampMs);
         if (request.version() >= REQUESTER_VERSION_MIN) {
-            answer.setTokenRequesterPrincipalType(type).setTokenRequesterPrincipalName(name);
+            answer.setTokenRequesterPrincipalType(requester.getPrincipalType())
+                    .setTokenRequesterPrincipalName(requester.getName());
         }
         return answer;
-    }
-
-    @Override
-    public ApiKeys key() {
-        return key;
-    }
-
-    @Override
-    public AccessRule<AbstractRequest, ApiMessage> rule() {
-        return AccessRule.open();
-    }
-
-    @Override
-    public void handle(ApiRequest<AbstractRequest> request, ResponseCallback<ApiMessage> callback) {
-        callback.answer(answer.apply(request));
     }
 }
