@@ -1,8 +1,10 @@
 package dev.millrace.broker.request.controller;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -79,8 +81,10 @@ final class TopicOperations {
         return call.controller.findAllTopicIds(call.context).thenCompose(ids -> {
             Map<Uuid, String> names =
                     ids.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
-            Entries<DeletableTopicResult, DeleteTopicState> topics = Entries.of(
-                    ((DeleteTopicsRequest) call.request.body()).topics(), topic -> resolve(topic, ids, names));
+            List<DeleteTopicState> requested = ((DeleteTopicsRequest) call.request.body()).topics();
+            Set<DeleteTopicState> references = new HashSet<>(requested);
+            Entries<DeletableTopicResult, DeleteTopicState> topics =
+                    Entries.of(requested, topic -> resolve(topic, ids, names));
             List<Uuid> existing = topics.unique().keySet().stream()
                     .filter(topic -> topic.errorCode() == Errors.NONE.code())
                     .map(DeletableTopicResult::topicId)
@@ -89,7 +93,9 @@ final class TopicOperations {
                 DeleteTopicsResponseData response =
                         new DeleteTopicsResponseData().setThrottleTimeMs(call.throttleTimeMs());
                 topics.repeated().forEach(topic -> response.responses()
-                        .add(topic.duplicate().setErrorCode(INVALID).setErrorMessage(REPEATED)));
+                        .add(asRequested(topic, references)
+                                .setErrorCode(INVALID)
+                                .setErrorMessage(REPEATED)));
                 for (DeletableTopicResult topic : topics.unique().keySet()) {
                     ApiError error = topic.errorCode() == Errors.NONE.code() ? errors.get(topic.topicId()) : null;
                     response.responses()
@@ -103,6 +109,19 @@ final class TopicOperations {
                 return response;
             });
         });
+    }
+
+    /** Returns a copy without the name or the id, if the request did not give it. */
+    private static DeletableTopicResult asRequested(DeletableTopicResult topic, Set<DeleteTopicState> references) {
+        DeletableTopicResult copy = topic.duplicate();
+        if (topic.errorCode() == Errors.NONE.code()) {
+            if (!references.contains(new DeleteTopicState().setName(topic.name()))) {
+                copy.setName(null);
+            } else if (!references.contains(new DeleteTopicState().setName(null).setTopicId(topic.topicId()))) {
+                copy.setTopicId(Uuid.ZERO_UUID);
+            }
+        }
+        return copy;
     }
 
     /** Returns the result with both name and id, or with an error. */
