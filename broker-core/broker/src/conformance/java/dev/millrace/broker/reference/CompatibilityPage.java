@@ -15,22 +15,43 @@ final class CompatibilityPage {
     private static final String HEAD = """
             # Compatibility with Apache Kafka
 
-            The same requests, encoded by hand in every version of every API, go to Millrace and to a real Apache Kafka of one
-            node; the answers are compared field by field, with what differs from broker to broker (drawn ids, clocks, ports,
-            folders) blanked. Of an error message it counts that there is one, not how it is worded. This page is written by
-            that suite, `broker-core/broker/src/conformance/java/dev/millrace/broker/reference`; a test fails when it is out of date.
+            Millrace answers requests as Apache Kafka %s does, apart from the [differences](#differences) below. A test sends the
+            same requests to both, in every version of every API, and compares the responses field by field. It ignores random ids,
+            times, ports, folders and the wording of error messages.
 
-            Kafka's answers are kept in `broker-core/broker/src/test/resources/dev/millrace/broker/reference`, so that the suite runs
-            without one. To ask a running Kafka instead, or to write its answers down anew:
-
-            ```
-            mvn -pl broker-core/broker -am test -Dtest=KafkaComparisonTest -Dmillrace.reference=HOST:PORT [-Dmillrace.record]
-            ```
-
-            That Kafka is a fresh one of version %s, one node, with the settings in `MillraceBroker.java` of the suite, three `log.dirs` among them.
-
-            | key | API | Kafka serves | Millrace serves | answers compared | result |
+            | key | API | Kafka | Millrace | responses compared | result |
             |---|---|---|---|---|---|
+            """;
+
+    private static final String DIFFERENCES = """
+
+            ## Differences
+
+            """;
+
+    private static final String AUTHORIZATION = """
+
+            ## With ACLs
+
+            A second test sends every request as a user without rights, with partial rights and with all rights, and as users with
+            a single operation. A standalone node and a cluster node give Kafka's errors and filtered lists, with these differences:
+
+            """;
+
+    private static final String RUNNING = """
+
+            ## Run the comparison
+
+            The tests are in `broker-core/broker/src/conformance/java/dev/millrace/broker/reference`, and they write this page. By
+            default they use Kafka's recorded responses. To compare with a real Kafka:
+
+            ```
+            mvn -pl broker-core/broker -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=KafkaComparisonTest -Dmillrace.reference=HOST:PORT
+            mvn -pl broker-core/broker -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=AuthorizationComparisonTest -Dkafka.libs=KAFKA/libs
+            ```
+
+            The first command needs a running, empty Kafka of one node, with three `log.dirs` and the settings in `MillraceBroker.java`.
+            The second starts its own Kafka from the jars. `-Dmillrace.record` replaces the recorded responses.
             """;
 
     private final Map<ApiKeys, Integer> compared = new TreeMap<>();
@@ -72,17 +93,21 @@ final class CompatibilityPage {
                             compared.containsKey(key) ? compared.get(key).toString() : "",
                             result(key, ours.containsKey(id), unserved)));
         }
-        return page.toString();
+        page.append(DIFFERENCES);
+        reasons.forEach((key, ofKey) -> page.append("- **%s.** %s\n".formatted(key.name, String.join(" ", ofKey))));
+        page.append(AUTHORIZATION);
+        KnownDifferences.OF_AUTHORIZATION.forEach(difference -> page.append("- " + difference.reason() + "\n"));
+        return page.append(RUNNING).toString();
     }
 
     private String result(ApiKeys key, boolean served, Map<ApiKeys, String> unserved) {
         Collection<String> differing = reasons.getOrDefault(key, Set.of());
         if (!differing.isEmpty()) {
-            return "differs: " + String.join("; ", differing);
+            return "[differs](#differences)";
         } else if (compared.containsKey(key)) {
             return "equal";
         }
-        return served ? "not compared" : unserved.getOrDefault(key, "not served");
+        return served ? "not compared" : unserved.getOrDefault(key, "not supported");
     }
 
     private static Map<Integer, String> ranges(JsonNode apiVersions) {

@@ -84,15 +84,7 @@ class KafkaComparisonTest {
             RecordedResponses.write(script, asked);
             return RecordedResponses.read(script);
         }
-        List<Exchange> canonical = new ArrayList<>();
-        for (Exchange exchange : asked) {
-            canonical.add(new Exchange(
-                    exchange.step(),
-                    exchange.key(),
-                    exchange.version(),
-                    RecordedResponses.canonical(exchange.answer())));
-        }
-        return canonical;
+        return RecordedResponses.canonical(asked);
     }
 
     /** The responses missing from an aborted script are reported as differences. */

@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** The accepted differences between Millrace and Kafka. */
 final class KnownDifferences {
 
-    private static final String SHARE_GROUPS = "share groups (KIP-932) are not served yet";
-    private static final String STREAMS_GROUPS = "streams groups (KIP-1071) are not served yet";
+    private static final String SHARE_GROUPS = "not supported: share groups (KIP-932)";
+    private static final String STREAMS_GROUPS = "not supported: streams groups (KIP-1071)";
 
     /** API keys that Kafka supports and Millrace does not. */
     static final Map<ApiKeys, String> UNSERVED = unserved();
@@ -21,57 +21,70 @@ final class KnownDifferences {
                     "api versions",
                     "ApiVersions .*",
                     "\\.apiKeys\\[(%s)\\]".formatted(ids(UNSERVED.keySet())),
-                    "keys that are not served are not advertised"),
+                    "Millrace does not list the APIs of share groups and streams groups, which it does not support."),
             KnownDifference.of(
                     "topic configs",
                     ".*, an operation nobody knows",
                     ".*",
-                    "an unknown operation is an invalid request; Kafka stumbles over it (UNKNOWN_SERVER_ERROR)"),
+                    "An unknown operation gets INVALID_REQUEST. Kafka answers UNKNOWN_SERVER_ERROR."),
             KnownDifference.of(
                     "settings replaced",
                     ".*, (only to see: )?a topic twice",
                     "",
-                    "a resource that is named twice is an invalid request; Kafka never answers"),
+                    "A resource that appears twice gets INVALID_REQUEST. Kafka sends no response."),
             KnownDifference.of(
                     "creating what can't be",
                     ".*, set: min.cleanable.dirty.ratio=NaN",
                     ".*",
-                    "a ratio that is no number is refused; Kafka takes it"),
+                    "The config `min.cleanable.dirty.ratio=NaN` is refused. Kafka accepts it."),
             KnownDifference.of(
                     "pages of partitions",
                     ".*, unknown ones beside one that fits",
                     ".*",
-                    "a topic of no name is an invalid topic; Kafka stumbles over it (UNKNOWN_SERVER_ERROR)"),
+                    "An empty topic name gets INVALID_TOPIC_EXCEPTION. Kafka answers UNKNOWN_SERVER_ERROR."),
             KnownDifference.of(
                     "consumer groups",
                     ".*, nobody asks in an epoch.*",
                     ".*",
-                    "a member without an id is unknown; Kafka stumbles over it (UNKNOWN_SERVER_ERROR)"),
+                    "A request with a member epoch but no member id gets UNKNOWN_MEMBER_ID. Kafka answers UNKNOWN_SERVER_ERROR."),
             KnownDifference.of(
                     "moves under way",
                     "DeleteRecords .*, records of it deleted",
                     ".*",
-                    "records of a partition that moves between log.dirs are deleted at once; Kafka answers when its copy has come so far (REQUEST_TIMED_OUT)"),
+                    "While a partition moves between log directories, its records are deleted at once. Kafka waits until the new copy reaches the offset, and can answer REQUEST_TIMED_OUT."),
             KnownDifference.of(
                     "interrupted transactions",
                     ".*, another begins, asked once",
                     ".*",
-                    "who begins while the transaction of a predecessor is aborted is answered when that is done; Kafka has it ask again (CONCURRENT_TRANSACTIONS)"),
+                    "If an earlier producer left a transaction open, the response follows when that transaction is aborted. Kafka answers CONCURRENT_TRANSACTIONS, and the client retries."),
             KnownDifference.of(
                     "metadata",
                     "Metadata .*, no name and no id",
                     ".*",
-                    "a topic without name and id is unknown; Kafka stumbles over it (UNKNOWN_SERVER_ERROR)"),
+                    "A topic with neither a name nor an id gets UNKNOWN_TOPIC_ID. Kafka answers UNKNOWN_SERVER_ERROR."),
             KnownDifference.of(
                     "produce refused",
                     "Produce .*, no records",
                     "",
-                    "a partition without records is an invalid record; Kafka never answers"),
+                    "A partition whose records are null gets INVALID_RECORD. Kafka sends no response."),
             KnownDifference.of(
                     "quorum",
                     "DescribeQuorum v2, the quorum",
                     "\\.nodes\\[0\\]\\.listeners.*",
-                    "the controller is reached by the broker's listeners: it has none of its own"));
+                    "A standalone node has no controller listener, so it lists the listeners of its broker."));
+
+    /** The differences on a node with an authorizer. */
+    static final List<KnownDifference> OF_AUTHORIZATION = List.of(
+            KnownDifference.of(
+                    "authorization",
+                    "Fetch .*, in the session of another user",
+                    ".*",
+                    "A fetch session belongs to the user who opened it, and is unknown to others. Kafka lets any user continue it."),
+            KnownDifference.of(
+                    "authorization",
+                    "IncrementalAlterConfigs .*, as (nobody|partial): an invalid change",
+                    "\\.responses\\[0\\]\\.errorCode",
+                    "A config change without the right is refused as unauthorized, even if it is also invalid. Kafka reports some invalid changes first."));
 
     private KnownDifferences() {}
 

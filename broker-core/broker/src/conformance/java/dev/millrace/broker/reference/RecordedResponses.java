@@ -76,6 +76,15 @@ final class RecordedResponses {
         throw new IllegalArgumentException("unknown API " + name);
     }
 
+    static List<Exchange> canonical(List<Exchange> exchanges) throws IOException {
+        List<Exchange> canonical = new ArrayList<>();
+        for (Exchange exchange : exchanges) {
+            canonical.add(
+                    new Exchange(exchange.step(), exchange.key(), exchange.version(), canonical(exchange.answer())));
+        }
+        return canonical;
+    }
+
     /**
      * Converts numbers to the types that they have after parsing: {@link JsonNode#equals} distinguishes int and long.
      */

@@ -74,10 +74,4 @@ public interface AccessRule<Q extends AbstractRequest, R extends ApiMessage> {
             next.handle(request, callback);
         };
     }
-
-    /** Returns a rule that applies this rule first, and the other to the part that this rule passes on. */
-    default AccessRule<Q, R> then(AccessRule<Q, R> other) {
-        return (request, rights, callback, next) ->
-                enforce(request, rights, callback, (part, answer) -> other.enforce(part, rights, answer, next));
-    }
 }

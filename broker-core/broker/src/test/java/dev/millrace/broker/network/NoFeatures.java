@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 
 /** Features of a broker in tests that use only its network. */
-record NoFeatures() implements ApiVersionsHandler.Features {
+public record NoFeatures() implements ApiVersionsHandler.Features {
     @Override
     public Map<String, SupportedVersionRange> supported() {
         return Map.of();

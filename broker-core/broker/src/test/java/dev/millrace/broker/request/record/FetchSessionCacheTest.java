@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -129,6 +130,18 @@ final class FetchSessionCacheTest {
 
         assertThat(isKnown(idleAndLarge, 1, TIME_MS + 1)).isFalse();
         assertThat(isKnown(busyAndSmall, 2, TIME_MS + 1)).isTrue();
+    }
+
+    @Test
+    void lets_another_user_neither_continue_nor_close_a_session() {
+        KafkaPrincipal other = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "other");
+        int session = begin(1, 0);
+
+        FetchContext continued = sessions.begin(request(new FetchMetadata(session, 1), 0), other, false, 1);
+        sessions.begin(request(new FetchMetadata(session, FetchMetadata.FINAL_EPOCH), 0), other, false, 1);
+
+        assertThat(continued).isEqualTo(new FetchContext.SessionError(Errors.FETCH_SESSION_ID_NOT_FOUND));
+        assertThat(isKnown(session, 1, 2)).isTrue();
     }
 
     @Test
