@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -340,6 +344,11 @@ public final class Broker implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
+    /** Returns the listeners of {@link #bootstrapServers}. */
+    public List<Endpoint> endpoints() {
+        return advertised;
+    }
+
     public String clusterId() {
         return image.get().clusterId();
     }
@@ -347,6 +356,12 @@ public final class Broker implements AutoCloseable {
     /** Returns whether the latest metadata that this broker has seen contains the topic. */
     public boolean hasTopic(String name) {
         return image.get().topic(name) != null;
+    }
+
+    /** Returns the matching ACLs as this node knows them; empty without an authorizer. A plugin may block. */
+    public Optional<Collection<AclBinding>> acls(AclBindingFilter filter) {
+        return Optional.ofNullable(environment.authorizer())
+                .map(authorizer -> Utils.toList(authorizer.plugin().acls(filter)));
     }
 
     /** Passes the node's series to the sink. Waits some seconds at most for coordinators and other brokers. */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +159,11 @@ public final class BrokerConfig {
         return cluster != null;
     }
 
+    /** Returns the listeners that clients can use, before their ports are bound. */
+    public List<Endpoint> endpoints() {
+        return listeners.advertised().isEmpty() ? listeners.bound() : listeners.advertised();
+    }
+
     /** Null for a standalone node. */
     @Nullable
     ClusterSettings cluster() {
@@ -182,6 +188,11 @@ public final class BrokerConfig {
 
     public int nodeId() {
         return nodeId;
+    }
+
+    /** Returns whether the node has an authorizer, or a listener that requires a login. */
+    public boolean controlsAccess() {
+        return hasAuthorizer() || security.hasLogins();
     }
 
     boolean hasAuthorizer() {

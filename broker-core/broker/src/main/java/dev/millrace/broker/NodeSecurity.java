@@ -139,6 +139,10 @@ final class NodeSecurity {
         return List.copyOf(notices);
     }
 
+    boolean hasLogins() {
+        return opened.stream().anyMatch(listener -> checked.requiresLogin(listener.listener()));
+    }
+
     /** Returns a warning if other machines can connect without a login. Resolves host names. */
     Optional<String> exposure() {
         List<String> open = opened.stream()

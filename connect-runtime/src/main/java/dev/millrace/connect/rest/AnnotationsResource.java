@@ -1,5 +1,7 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Annotations;
 import jakarta.ws.rs.Consumes;
@@ -22,6 +24,7 @@ public final class AnnotationsResource {
     }
 
     @PUT
+    @Needs(HttpRole.ADMINISTER)
     public void put(@PathParam("deployment") String deployment, @Nullable Map<String, String> body) {
         Map<String, String> wanted = DeployResource.required(body);
         if (wanted.containsValue(null)) {

@@ -1,5 +1,7 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.code.CodeStore;
 import jakarta.ws.rs.Consumes;
@@ -47,6 +49,7 @@ public final class CodeResource {
 
     @POST
     @Path("/missing")
+    @Needs(HttpRole.ADMINISTER)
     public Digests missing(@Nullable Digests body) {
         List<String> digests = DeployResource.required(body).digests();
         return new Digests(code().missing(digests));
@@ -54,6 +57,7 @@ public final class CodeResource {
 
     @POST
     @Path("/uploads")
+    @Needs(HttpRole.ADMINISTER)
     public Upload begin(@Nullable Artifact body) {
         Artifact artifact = DeployResource.required(body);
         return new Upload(code().beginUpload(artifact.digest(), artifact.sizeBytes()), CodeStore.PIECE_BYTES);
@@ -62,12 +66,14 @@ public final class CodeResource {
     @PUT
     @Path("/uploads/{id}/pieces/{number}")
     @Consumes(MediaType.APPLICATION_OCTET_STREAM)
+    @Needs(HttpRole.ADMINISTER)
     public void addPiece(@PathParam("id") String id, @PathParam("number") int number, byte @Nullable [] body) {
         code().addPiece(id, number, Objects.requireNonNullElse(body, new byte[0]));
     }
 
     @PUT
     @Path("/uploads/{id}/complete")
+    @Needs(HttpRole.ADMINISTER)
     public void complete(@PathParam("id") String id) {
         code().completeUpload(id);
     }

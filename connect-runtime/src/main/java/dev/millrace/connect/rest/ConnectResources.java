@@ -9,13 +9,8 @@ import org.slf4j.LoggerFactory;
 /** The JAX-RS resources of Kafka Connect's REST API. */
 public final class ConnectResources {
 
-    /** Settings with which users of Kafka Connect protect the API. */
-    private static final List<String> IGNORED = List.of(
-            "listeners",
-            "admin.listeners",
-            "ssl.client.auth",
-            "access.control.allow.origin",
-            "response.http.headers.config");
+    /** Settings with which users of Kafka Connect open the API. The server refuses those that would protect it. */
+    private static final List<String> IGNORED = List.of("listeners", "access.control.allow.origin");
 
     private ConnectResources() {}
 

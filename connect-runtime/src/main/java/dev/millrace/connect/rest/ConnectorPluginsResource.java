@@ -1,5 +1,7 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConfigValidation;
@@ -30,6 +32,7 @@ public final class ConnectorPluginsResource {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public List<PluginInfo> list(@QueryParam("connectorsOnly") @DefaultValue("true") boolean connectorsOnly) {
         return worker.views().plugins(connectorsOnly);
     }
@@ -40,6 +43,7 @@ public final class ConnectorPluginsResource {
 
     @GET
     @Path("/{plugin}/config")
+    @Needs(HttpRole.LOOK)
     public List<ConfigValidation.Definition> config(
             @PathParam("plugin") String plugin, @QueryParam("version") @DefaultValue("latest") String version) {
         return worker.views().pluginConfig(plugin, version);
@@ -47,6 +51,7 @@ public final class ConnectorPluginsResource {
 
     @PUT
     @Path("/{plugin}/config/validate")
+    @Needs(HttpRole.ADMINISTER)
     public ConfigValidation validate(@PathParam("plugin") String plugin, @Nullable Map<String, String> config) {
         if (config == null) {
             throw RequestRefusedException.badRequest("The body must be a JSON object of settings");

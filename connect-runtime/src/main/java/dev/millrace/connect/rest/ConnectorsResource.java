@@ -1,5 +1,8 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.ConfigSecrets;
@@ -20,6 +23,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriBuilder;
@@ -51,14 +55,15 @@ public final class ConnectorsResource {
      * @param expand {@code status}, {@code info} or both, for a map instead of a list of names
      */
     @GET
-    public Object list(@QueryParam("expand") List<String> expand) {
+    @Needs(HttpRole.LOOK)
+    public Object list(@QueryParam("expand") List<String> expand, @Context Caller caller) {
         if (expand.isEmpty()) {
             return worker.connectors();
         }
         Map<String, Map<String, Object>> expanded = new LinkedHashMap<>();
         for (String connector : worker.connectors()) {
             try {
-                expanded.put(connector, expand(connector, expand));
+                expanded.put(connector, expand(connector, expand, caller));
             } catch (RequestRefusedException e) {
                 if (e.status() != Response.Status.NOT_FOUND.getStatusCode()) {
                     throw e;
@@ -69,10 +74,10 @@ public final class ConnectorsResource {
         return expanded;
     }
 
-    private Map<String, Object> expand(String connector, List<String> expand) {
+    private Map<String, Object> expand(String connector, List<String> expand, Caller caller) {
         Map<String, Object> parts = new LinkedHashMap<>();
         if (expand.contains("info")) {
-            parts.put("info", get(connector));
+            parts.put("info", get(connector, caller));
         }
         if (expand.contains("status")) {
             parts.put("status", worker.status(connector));
@@ -81,13 +86,14 @@ public final class ConnectorsResource {
     }
 
     @POST
-    public Response create(@Nullable CreateRequest request) {
+    @Needs(HttpRole.ADMINISTER)
+    public Response create(@Nullable CreateRequest request, @Context Caller caller) {
         if (request == null || request.config() == null) {
             throw RequestRefusedException.badRequest("The body must be {\"name\": text, \"config\": {…}}");
         }
         String name = request.name() == null ? "" : request.name().trim();
         ConnectorInfo created = worker.create(name, request.config(), request.target());
-        return Response.created(location(name)).entity(shown(created)).build();
+        return Response.created(location(name)).entity(shown(created, caller)).build();
     }
 
     private static URI location(String name) {
@@ -96,43 +102,57 @@ public final class ConnectorsResource {
 
     @GET
     @Path("/{connector}")
-    public ConnectorInfo get(@PathParam("connector") String connector) {
-        return shown(worker.connector(connector));
+    @Needs(HttpRole.LOOK)
+    public ConnectorInfo get(@PathParam("connector") String connector, @Context Caller caller) {
+        return shown(worker.connector(connector), caller);
     }
 
-    private ConnectorInfo shown(ConnectorInfo info) {
-        return new ConnectorInfo(info.name(), ConfigSecrets.of(worker).shown(info.config()), info.tasks(), info.type());
+    private ConnectorInfo shown(ConnectorInfo info, Caller caller) {
+        return new ConnectorInfo(info.name(), secretsFor(caller).shown(info.config()), info.tasks(), info.type());
+    }
+
+    /** A worker that shows secrets does so to administrators only. */
+    private ConfigSecrets secretsFor(Caller caller) {
+        ConfigSecrets secrets = ConfigSecrets.of(worker);
+        return caller.has(HttpRole.ADMINISTER) ? secrets : secrets.alwaysMasking();
     }
 
     @DELETE
     @Path("/{connector}")
+    @Needs(HttpRole.ADMINISTER)
     public void delete(@PathParam("connector") String connector) {
         worker.delete(connector);
     }
 
     @GET
     @Path("/{connector}/config")
-    public Map<String, String> config(@PathParam("connector") String connector) {
-        return ConfigSecrets.of(worker).shown(worker.config(connector));
+    @Needs(HttpRole.LOOK)
+    public Map<String, String> config(@PathParam("connector") String connector, @Context Caller caller) {
+        return secretsFor(caller).shown(worker.config(connector));
     }
 
     @PUT
     @Path("/{connector}/config")
-    public Response put(@PathParam("connector") String connector, @Nullable Map<String, String> config) {
+    @Needs(HttpRole.ADMINISTER)
+    public Response put(
+            @PathParam("connector") String connector, @Nullable Map<String, String> config, @Context Caller caller) {
         ConnectWorker.Put put = worker.put(connector, required(config));
         return (put.created() ? Response.created(location(connector)) : Response.ok())
-                .entity(shown(put.connector()))
+                .entity(shown(put.connector(), caller))
                 .build();
     }
 
     @PATCH
     @Path("/{connector}/config")
+    @Needs(HttpRole.ADMINISTER)
     public ConnectorInfo patch(
-            @PathParam("connector") String connector, @Nullable Map<String, @Nullable String> changes) {
+            @PathParam("connector") String connector,
+            @Nullable Map<String, @Nullable String> changes,
+            @Context Caller caller) {
         if (changes == null) {
             throw RequestRefusedException.badRequest("The body must be a JSON object of settings; null removes one");
         }
-        return shown(worker.patch(connector, changes));
+        return shown(worker.patch(connector, changes), caller);
     }
 
     private static Map<String, String> required(@Nullable Map<String, String> config) {
@@ -144,27 +164,31 @@ public final class ConnectorsResource {
 
     @GET
     @Path("/{connector}/status")
+    @Needs(HttpRole.LOOK)
     public ConnectorStatus status(@PathParam("connector") String connector) {
         return worker.status(connector);
     }
 
     @GET
     @Path("/{connector}/tasks")
-    public List<TaskInfo> tasks(@PathParam("connector") String connector) {
+    @Needs(HttpRole.LOOK)
+    public List<TaskInfo> tasks(@PathParam("connector") String connector, @Context Caller caller) {
         Map<String, String> config = worker.config(connector);
         return worker.tasks(connector).stream()
-                .map(task -> new TaskInfo(task.id(), ConfigSecrets.of(worker).shown(task.config(), config)))
+                .map(task -> new TaskInfo(task.id(), secretsFor(caller).shown(task.config(), config)))
                 .toList();
     }
 
     @GET
     @Path("/{connector}/tasks/{task}/status")
+    @Needs(HttpRole.LOOK)
     public ConnectorStatus.Task taskStatus(@PathParam("connector") String connector, @PathParam("task") int task) {
         return worker.status(new TaskId(connector, task));
     }
 
     @POST
     @Path("/{connector}/restart")
+    @Needs(HttpRole.OPERATE)
     public Response restart(
             @PathParam("connector") String connector,
             @QueryParam("includeTasks") @DefaultValue("false") boolean includeTasks,
@@ -177,12 +201,14 @@ public final class ConnectorsResource {
 
     @POST
     @Path("/{connector}/tasks/{task}/restart")
+    @Needs(HttpRole.OPERATE)
     public void restartTask(@PathParam("connector") String connector, @PathParam("task") int task) {
         worker.restart(new TaskId(connector, task));
     }
 
     @PUT
     @Path("/{connector}/pause")
+    @Needs(HttpRole.OPERATE)
     public Response pause(@PathParam("connector") String connector) {
         worker.setTargetState(connector, TargetState.PAUSED);
         return Response.accepted().build();
@@ -190,6 +216,7 @@ public final class ConnectorsResource {
 
     @PUT
     @Path("/{connector}/resume")
+    @Needs(HttpRole.OPERATE)
     public Response resume(@PathParam("connector") String connector) {
         worker.setTargetState(connector, TargetState.RUNNING);
         return Response.accepted().build();
@@ -197,12 +224,14 @@ public final class ConnectorsResource {
 
     @PUT
     @Path("/{connector}/stop")
+    @Needs(HttpRole.OPERATE)
     public void stop(@PathParam("connector") String connector) {
         worker.setTargetState(connector, TargetState.STOPPED);
     }
 
     @GET
     @Path("/{connector}/offsets")
+    @Needs(HttpRole.LOOK)
     public ConnectorOffsets offsets(@PathParam("connector") String connector) {
         return worker.offsets(connector);
     }
@@ -212,12 +241,14 @@ public final class ConnectorsResource {
 
     @PATCH
     @Path("/{connector}/offsets")
+    @Needs(HttpRole.OPERATE)
     public Message alterOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets offsets) {
         return new Message(worker.alterOffsets(connector, offsets == null ? new ConnectorOffsets(List.of()) : offsets));
     }
 
     @DELETE
     @Path("/{connector}/offsets")
+    @Needs(HttpRole.OPERATE)
     public Message resetOffsets(@PathParam("connector") String connector) {
         return new Message(worker.resetOffsets(connector));
     }
@@ -227,12 +258,14 @@ public final class ConnectorsResource {
 
     @GET
     @Path("/{connector}/topics")
+    @Needs(HttpRole.LOOK)
     public Map<String, Topics> topics(@PathParam("connector") String connector) {
         return Map.of(connector, new Topics(worker.topics(connector)));
     }
 
     @PUT
     @Path("/{connector}/topics/reset")
+    @Needs(HttpRole.OPERATE)
     public Response resetTopics(@PathParam("connector") String connector) {
         worker.resetTopics(connector);
         return Response.accepted().build();

@@ -1,6 +1,8 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ConnectorSummary;
@@ -71,12 +73,14 @@ public final class DeployResource {
 
     /** Returns the version of these routes. Clients recognize a Millrace worker by it. */
     @GET
+    @Needs(HttpRole.LOOK)
     public Map<String, Integer> version() {
         return Map.of("version", 1);
     }
 
     @POST
     @Path("/apply")
+    @Needs(HttpRole.ADMINISTER)
     public ApplyReport apply(@Nullable ApplyRequest body) {
         ApplyRequest request = required(body);
         for (ApplyRequest.Flag flag : request.flags()) {
@@ -89,6 +93,7 @@ public final class DeployResource {
 
     @POST
     @Path("/delete")
+    @Needs(HttpRole.ADMINISTER)
     public ApplyReport delete(@Nullable Deletion body) {
         Deletion deletion = required(body);
         return deployments.delete(deletion.connectors(), deletion.deployments(), deletion.dryRun());
@@ -96,18 +101,21 @@ public final class DeployResource {
 
     @GET
     @Path("/deployments")
+    @Needs(HttpRole.LOOK)
     public Set<String> deployments() {
         return deployments.deployments();
     }
 
     @GET
     @Path("/deployments/{deployment}/history")
+    @Needs(HttpRole.LOOK)
     public DeploymentHistory deploymentHistory(@PathParam("deployment") String deployment) {
         return deployments.deploymentHistory(deployment);
     }
 
     @POST
     @Path("/deployments/{deployment}/rollback")
+    @Needs(HttpRole.ADMINISTER)
     public ApplyReport rollbackDeployment(@PathParam("deployment") String deployment, @Nullable Rollback body) {
         Rollback rollback = required(body);
         return deployments.rollbackDeployment(deployment, rollback.revision(), rollback.options());
@@ -115,18 +123,21 @@ public final class DeployResource {
 
     @GET
     @Path("/connectors")
+    @Needs(HttpRole.LOOK)
     public Map<String, ConnectorSummary> connectors() {
         return deployments.connectors();
     }
 
     @GET
     @Path("/connectors/{connector}/history")
+    @Needs(HttpRole.LOOK)
     public ConnectorHistory history(@PathParam("connector") String connector) {
         return deployments.history(connector);
     }
 
     @POST
     @Path("/connectors/{connector}/edit")
+    @Needs(HttpRole.ADMINISTER)
     public ApplyReport edit(@PathParam("connector") String connector, @Nullable Edit body) {
         Edit edit = required(body);
         return deployments.edit(connector, edit.config(), edit.dryRun());
@@ -134,6 +145,7 @@ public final class DeployResource {
 
     @POST
     @Path("/connectors/{connector}/rollback")
+    @Needs(HttpRole.ADMINISTER)
     public ApplyReport rollback(@PathParam("connector") String connector, @Nullable Rollback body) {
         Rollback rollback = required(body);
         return deployments.rollback(connector, rollback.revision(), rollback.options());
@@ -141,6 +153,7 @@ public final class DeployResource {
 
     @GET
     @Path("/connectors/{connector}/partitions")
+    @Needs(HttpRole.LOOK)
     public List<PartitionRange> partitions(
             @PathParam("connector") String connector, @QueryParam("timeMs") @Nullable Long timeMs) {
         if (timeMs != null && timeMs < 0) {
@@ -151,12 +164,14 @@ public final class DeployResource {
 
     @POST
     @Path("/connectors/{connector}/saved-offsets")
+    @Needs(HttpRole.OPERATE)
     public SavedOffsets saveOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets body) {
         return deployments.saveOffsets(connector, required(required(body).offsets()));
     }
 
     @DELETE
     @Path("/connectors/{connector}/saved-offsets/{number}")
+    @Needs(HttpRole.OPERATE)
     public void forgetOffsets(@PathParam("connector") String connector, @PathParam("number") int number) {
         deployments.forgetOffsets(connector, number);
     }

@@ -1,6 +1,8 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import jakarta.ws.rs.Consumes;
@@ -79,6 +81,7 @@ public final class LoggersResource {
             @JsonProperty("last_modified") @Nullable Long lastModified) {}
 
     @GET
+    @Needs(HttpRole.LOOK)
     public SortedMap<String, LoggerLevel> list() {
         SortedMap<String, LoggerLevel> loggers = new TreeMap<>();
         for (String name : Collections.list(LogManager.getLogManager().getLoggerNames())) {
@@ -92,6 +95,7 @@ public final class LoggersResource {
 
     @GET
     @Path("/{logger}")
+    @Needs(HttpRole.LOOK)
     public LoggerLevel get(@PathParam("logger") String name) {
         String own = name.equals(ROOT) ? "" : name;
         Logger logger = LogManager.getLogManager().getLogger(own);
@@ -135,6 +139,7 @@ public final class LoggersResource {
     /** Sets a level on this worker, or with {@code scope=cluster} on all running workers (KIP-976). */
     @PUT
     @Path("/{logger}")
+    @Needs(HttpRole.ADMINISTER)
     public Response set(
             @PathParam("logger") String name,
             @QueryParam("scope") @DefaultValue("worker") String scope,

@@ -1,6 +1,8 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import jakarta.ws.rs.GET;
@@ -32,6 +34,7 @@ public final class RootResource {
             @JsonProperty("kafka_cluster_id") String clusterId) {}
 
     @GET
+    @Needs(HttpRole.LOOK)
     public Server server() {
         return new Server(AppInfoParser.getVersion(), AppInfoParser.getCommitId(), worker.clusterId());
     }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import jakarta.ws.rs.GET;
@@ -19,6 +21,7 @@ public final class StatusDetailsResource {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public StatusDetails details(@PathParam("connector") String connector) {
         return worker.views().statusDetails(connector);
     }

@@ -54,6 +54,11 @@ public final class ConfigSecrets {
         return worker.worker().secrets().configs();
     }
 
+    /** Returns conversions whose responses hide secrets, whatever the worker's setting is. */
+    public ConfigSecrets alwaysMasking() {
+        return new ConfigSecrets(passwords, encrypted, true);
+    }
+
     /** Returns a connector's config for a response. */
     public Map<String, String> shown(Map<String, String> config) {
         return masking ? masked(config) : encrypted.decrypt(config);

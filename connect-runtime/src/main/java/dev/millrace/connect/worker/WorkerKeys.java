@@ -65,6 +65,7 @@ final class WorkerKeys {
             "offset.storage.",
             "status.storage.",
             "metrics.context.",
+            "listeners.https.",
             "connector.client.config.override.");
 
     private final Set<String> known = new TreeSet<>(UNUSED);

@@ -1,7 +1,7 @@
 package dev.millrace.server;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
@@ -20,6 +20,8 @@ class ArchitectureTest {
             .definedBy("dev.millrace.server.assembly..")
             .layer("http")
             .definedBy("dev.millrace.server.http..")
+            .layer("login")
+            .definedBy("dev.millrace.server.login..")
             .layer("metrics")
             .definedBy("dev.millrace.server.metrics..")
             .layer("history")
@@ -32,12 +34,14 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("http")
             .mayOnlyBeAccessedByLayers("assembly")
+            .whereLayer("login")
+            .mayOnlyBeAccessedByLayers("assembly", "http")
             .whereLayer("metrics")
             .mayOnlyBeAccessedByLayers("assembly")
             .whereLayer("history")
             .mayOnlyBeAccessedByLayers("assembly")
             .whereLayer("config")
-            .mayOnlyBeAccessedByLayers("assembly", "http")
+            .mayOnlyBeAccessedByLayers("assembly", "http", "login")
             .whereLayer("logging")
             .mayNotBeAccessedByAnyLayer();
 
@@ -55,7 +59,8 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.millrace.server.assembly")
             .should()
             .dependOnClassesThat(resideInAPackage("dev.millrace.broker..")
-                    .and(resideOutsideOfPackage("dev.millrace.broker.metrics")));
+                    .and(resideOutsideOfPackages(
+                            "dev.millrace.broker.metrics", "dev.millrace.broker.audit", "dev.millrace.broker.tls")));
 
     @ArchTest
     static final ArchRule only_http_knows_the_server_behind_it = noClasses()

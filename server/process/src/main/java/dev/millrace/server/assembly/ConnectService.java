@@ -98,7 +98,7 @@ class ConnectService {
         Stream<String> http = Stream.concat(
                         Stream.of(rest),
                         Stream.ofNullable(RegistrySettings.of(settings).listener()))
-                .map(each -> "http://" + each.host() + ":" + each.port());
+                .map(each -> each.scheme() + "://" + each.host() + ":" + each.port());
         Stream<String> kafka = Stream.of("listeners", "advertised.listeners")
                 .filter(key -> settings.has(Role.BROKER) || settings.has(Role.CONTROLLER))
                 .flatMap(

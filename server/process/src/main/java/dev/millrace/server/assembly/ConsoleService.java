@@ -11,6 +11,7 @@ import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.history.Recorder;
 import dev.millrace.server.http.ConsoleRoutes;
+import dev.millrace.server.http.LoginGate;
 import dev.millrace.server.http.Route;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsoleService implements AutoCloseable {
 
     private final ServerConfig settings;
+    private final ConsoleAccess access;
     private final BrokerService broker;
     private final ConnectService connect;
     private final ConsoleRoutes routes;
@@ -32,16 +34,17 @@ final class ConsoleService implements AutoCloseable {
     private @Nullable ConsoleContext context;
     private boolean closed;
 
-    ConsoleService(ServerConfig settings, BrokerService broker, ConnectService connect) {
+    ConsoleService(ServerConfig settings, ConsoleAccess access, BrokerService broker, ConnectService connect) {
         this.settings = settings;
+        this.access = access;
         this.broker = broker;
         this.connect = connect;
-        this.routes = new ConsoleRoutes(ConsoleAccess.of(settings));
+        this.routes = new ConsoleRoutes(access);
         this.lastHour = new Recorder(() -> broker.running().flatMap(Broker::totals), connect::running);
     }
 
-    List<Route> routes() {
-        return routes.routes();
+    List<Route> routes(@Nullable LoginGate logins) {
+        return routes.routes(logins);
     }
 
     /**
@@ -51,7 +54,7 @@ final class ConsoleService implements AutoCloseable {
      * @param registryUrl null when the process has no schema registry
      */
     void serve(Set<Object> restApi, @Nullable String registryUrl) {
-        if (ConsoleAccess.of(settings) != ConsoleAccess.OFF) {
+        if (access != ConsoleAccess.OFF) {
             lastHour.start();
             if (connect.isHere()) {
                 connect.unstarted().onPeerCall(request -> PeerAnswers.answer(open(registryUrl), request));

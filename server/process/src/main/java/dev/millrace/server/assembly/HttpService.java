@@ -1,6 +1,6 @@
 package dev.millrace.server.assembly;
 
-import static java.util.Objects.requireNonNullElseGet;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.connect.rest.ConnectResources;
 import dev.millrace.connect.rest.ExtensionComponents;
@@ -14,9 +14,12 @@ import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.http.ConsoleRoutes;
 import dev.millrace.server.http.HttpServer;
 import dev.millrace.server.http.MetricsRoutes;
+import dev.millrace.server.http.OwnClientsGate;
+import dev.millrace.server.http.Protection;
 import dev.millrace.server.http.RegistryRoutes;
 import dev.millrace.server.http.RestRoutes;
 import dev.millrace.server.http.Route;
+import dev.millrace.server.http.RouteList;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -48,6 +51,7 @@ class HttpService {
     private final ConsoleService console;
     private final MetricsRoutes metrics = new MetricsRoutes();
     private final String listeners;
+    private final HttpPlan plan;
     /** Holds back the registry's requests until the broker has started. */
     private final CompletableFuture<String> bootstrapServers = new CompletableFuture<>();
     /** That of {@value ServerConfig#HTTP_LISTENERS} is the first. */
@@ -55,6 +59,11 @@ class HttpService {
 
     private @Nullable RestRoutes rest;
     private @Nullable RegistryRoutes registry;
+    private @Nullable HttpSecurity security;
+    /** Serves the registry to this process alone, where the other listeners have TLS or logins. */
+    private @Nullable HttpServer forOwnClients;
+
+    private @Nullable String ownRegistryUrl;
 
     @Inject
     HttpService(
@@ -66,7 +75,8 @@ class HttpService {
         this.schemas = RegistrySettings.of(settings);
         this.broker = broker;
         this.connect = connect;
-        this.console = new ConsoleService(settings, broker, connect);
+        this.plan = HttpPlan.of(settings);
+        this.console = new ConsoleService(settings, plan.console(), broker, connect);
         this.listeners = listeners;
     }
 
@@ -77,12 +87,27 @@ class HttpService {
         } else {
             bindIfFree(listener);
         }
+        if (!servers.isEmpty()) {
+            plan.exposure(security != null && security.requiresCertificates()).ifPresent(LOG::warn);
+        }
+    }
+
+    private Protection protect() {
+        if (!plan.hasLogins() && !plan.hasHttps()) {
+            return Protection.NONE;
+        }
+        security = new HttpSecurity(settings, plan);
+        return security.protection();
+    }
+
+    private List<Route> listed(List<Route> routes) {
+        return plan.hasLogins() ? RouteList.addedTo(routes) : routes;
     }
 
     private List<Route> commonRoutes() {
         List<Route> routes = new ArrayList<>(List.of(metrics.route()));
         if (hasConsole()) {
-            routes.addAll(console.routes());
+            routes.addAll(console.routes(security == null ? null : security.logins()));
         }
         return routes;
     }
@@ -104,18 +129,24 @@ class HttpService {
                     HttpListener.WORKER_PORT);
             return;
         }
+        Protection protection = protect();
         try {
-            servers.add(HttpServer.bindLazily(listener, AllowedHosts.of(settings, listener), () -> {
-                List<Route> routes = commonRoutes();
-                routes.add(Route.withoutRegistry());
-                return routes;
-            }));
+            servers.add(HttpServer.bindLazily(
+                    listener,
+                    AllowedHosts.of(settings, listener),
+                    () -> {
+                        List<Route> routes = commonRoutes();
+                        routes.add(Route.withoutRegistry());
+                        return listed(routes);
+                    },
+                    protection));
         } catch (UserError e) {
             LOG.warn("This node serves no /metrics: {}", e.getMessage());
         }
     }
 
     private void bindWithRegistry(HttpListener listener) {
+        Protection protection = protect();
         List<Route> routes = commonRoutes();
         registry = new RegistryRoutes(schemas, this::registryClientSettings);
         if (settings.has(Role.CONNECT)) {
@@ -126,17 +157,31 @@ class HttpService {
             routes.add(registry.routeWithRoot());
             routes.add(Route.withoutWorker());
         }
-        HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), routes);
+        HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), listed(routes), protection);
         servers.add(http);
         HttpListener further = schemas.listener();
         if (further != null) {
             servers.add(HttpServer.bind(
                     further,
                     AllowedHosts.of(settings, further),
-                    List.of(registry.routeWithRoot(), Route.withoutWorker())));
+                    listed(List.of(registry.routeWithRoot(), Route.withoutWorker())),
+                    protection));
         }
-        connect.onBound(
-                HttpListener.parse(http.address()), requireNonNullElseGet(schemas.foreignUrl(), http::localUrl));
+        ownRegistryUrl =
+                security == null || schemas.foreignUrl() != null ? http.localUrl() : bindForOwnClients(registry);
+        connect.onBound(HttpListener.parse(http.address()), requireNonNullElse(schemas.foreignUrl(), ownRegistryUrl));
+    }
+
+    /** Returns the listener's URL, which contains a password. */
+    private String bindForOwnClients(RegistryRoutes served) {
+        var listener = new HttpListener("127.0.0.1", 0);
+        var gate = new OwnClientsGate();
+        forOwnClients = HttpServer.bindLazily(
+                listener,
+                AllowedHosts.of(settings, listener),
+                () -> List.of(served.routeWithRoot(), Route.withoutWorker()),
+                new Protection(null, gate));
+        return gate.withPassword(forOwnClients.localUrl());
     }
 
     /** The registry uses the worker's cluster and security settings, also in a process without a worker. */
@@ -151,6 +196,9 @@ class HttpService {
         }
         if (registry != null) {
             bootstrapServers.complete(broker.bootstrapServers());
+        }
+        if (security != null) {
+            security.start(broker.running().orElse(null));
         }
         Set<Object> resources = new HashSet<>();
         if (rest != null) {
@@ -173,7 +221,7 @@ class HttpService {
 
     /** A listener on one address of the network has no loopback clients. */
     Optional<String> consoleAddress() {
-        ConsoleAccess access = ConsoleAccess.of(settings);
+        ConsoleAccess access = plan.console();
         return servers.stream()
                 .findFirst()
                 .filter(http -> hasConsole())
@@ -187,10 +235,7 @@ class HttpService {
     }
 
     Optional<String> schemaRegistryUrl() {
-        return Optional.ofNullable(schemas.foreignUrl()).or(() -> servers.stream()
-                .findFirst()
-                .filter(http -> registry != null)
-                .map(HttpServer::localUrl));
+        return Optional.ofNullable(schemas.foreignUrl()).or(() -> Optional.ofNullable(ownRegistryUrl));
     }
 
     void stopRest(@Observes @Priority(Stopping.REST) Stopping stopping) {
@@ -204,6 +249,12 @@ class HttpService {
     void stop(@Observes @Priority(Stopping.HTTP) Stopping stopping) {
         bootstrapServers.cancel(false); // Releases waiting requests.
         servers.forEach(HttpServer::close);
+        if (forOwnClients != null) {
+            forOwnClients.close();
+        }
+        if (security != null) {
+            security.close();
+        }
         if (registry != null) {
             registry.close();
         }

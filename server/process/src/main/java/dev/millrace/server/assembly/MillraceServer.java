@@ -5,9 +5,6 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
-import dev.millrace.server.config.ConsoleAccess;
-import dev.millrace.server.config.HttpListener;
-import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import io.smallrye.config.SmallRyeConfigProviderResolver;
@@ -117,9 +114,7 @@ public final class MillraceServer implements AutoCloseable {
                 }
             }
         }
-        HttpListener.parse(settings.httpListeners());
-        RegistrySettings.of(settings);
-        ConsoleAccess.of(settings);
+        HttpPlan.of(settings);
     }
 
     /** Returns the settings of the Connect worker of such a server. */
@@ -148,7 +143,7 @@ public final class MillraceServer implements AutoCloseable {
         closing.join(timeoutMs);
     }
 
-    /** Returns {@code http://host:port}; empty when the node serves no HTTP. */
+    /** Returns the scheme, host and port; empty when the node serves no HTTP. */
     public Optional<String> httpAddress() {
         return container.select(HttpService.class).get().address();
     }
@@ -165,7 +160,7 @@ public final class MillraceServer implements AutoCloseable {
 
     /**
      * Returns the schema registry for connectors and jobs: {@value ServerConfig#SCHEMA_REGISTRY_URL}, or else an address by
-     * which this process can call its own. Empty when it has neither.
+     * which this process can call its own. It may contain a password. Empty when it has neither.
      */
     public Optional<String> schemaRegistryUrl() {
         return container.select(HttpService.class).get().schemaRegistryUrl();

@@ -12,11 +12,13 @@ public enum ConsoleAccess {
     /**
      * Reads the setting.
      *
+     * @param hasLogins makes {@code open} the default
      * @throws UserError when it has another value
      */
-    public static ConsoleAccess of(ServerConfig settings) {
+    public static ConsoleAccess of(ServerConfig settings, boolean hasLogins) {
         String value = settings.raw(ServerConfig.CONSOLE_ACCESS).strip();
         return switch (value.toLowerCase(Locale.ROOT)) {
+            case "" -> hasLogins ? OPEN : LOOPBACK;
             case "loopback" -> LOOPBACK;
             case "open" -> OPEN;
             case "off" -> OFF;

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
  *
  * @param setting the key that has this value
  */
-public record HttpListener(String setting, String host, int port) {
+public record HttpListener(String setting, String host, int port, boolean https) {
 
     /** Replaces java.net.URI, which refuses underscores in host names. Containers often have them. */
-    private static final Pattern LISTENER =
-            Pattern.compile("http://(?<host>[^/:@\\s\\[\\]]*|\\[[^/@\\s\\[\\]]+])" + ":(?<port>[0-9]{1,5})(/.*)?");
+    private static final Pattern LISTENER = Pattern.compile(
+            "http(?<tls>s)?://(?<host>[^/:@\\s\\[\\]]*|\\[[^/@\\s\\[\\]]+])" + ":(?<port>[0-9]{1,5})(/.*)?");
 
     /** The default, which only a worker or a schema registry takes. */
     public static final int WORKER_PORT = 8083;
@@ -26,6 +26,10 @@ public record HttpListener(String setting, String host, int port) {
         this(ServerConfig.HTTP_LISTENERS, host, port);
     }
 
+    public HttpListener(String setting, String host, int port) {
+        this(setting, host, port, false);
+    }
+
     public static HttpListener parse(String listener) {
         return parse(ServerConfig.HTTP_LISTENERS, listener);
     }
@@ -33,11 +37,20 @@ public record HttpListener(String setting, String host, int port) {
     static HttpListener parse(String setting, String listener) {
         Matcher parts = LISTENER.matcher(listener.strip());
         if (!parts.matches() || Integer.parseInt(parts.group("port")) > PORT_MAX) {
-            throw new UserError(setting + ": '" + listener + "' is not of the form http://HOST:PORT");
+            throw new UserError(
+                    setting + ": '" + listener + "' is not of the form http://HOST:PORT or https://HOST:PORT");
         }
         String host = parts.group("host");
         // An empty host means all addresses, as in Kafka.
-        return new HttpListener(setting, host.isEmpty() ? "0.0.0.0" : host, Integer.parseInt(parts.group("port")));
+        return new HttpListener(
+                setting,
+                host.isEmpty() ? "0.0.0.0" : host,
+                Integer.parseInt(parts.group("port")),
+                parts.group("tls") != null);
+    }
+
+    public String scheme() {
+        return https ? "https" : "http";
     }
 
     /**
@@ -45,7 +58,7 @@ public record HttpListener(String setting, String host, int port) {
      *
      * @throws UserError when the host has no known address
      */
-    boolean isLoopback() {
+    public boolean isLoopback() {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {

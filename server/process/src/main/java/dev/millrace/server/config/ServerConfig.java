@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,13 @@ public final class ServerConfig {
 
     /** Further host names by which HTTP clients, and web pages of which, may call this process. */
     public static final String HTTP_ALLOWED_HOSTS = "http.allowed.hosts";
+
+    /** Whether HTTP clients must log in. */
+    public static final String HTTP_LOGINS_ENABLE = "http.logins.enable";
+
+    public static final String HTTP_LOGINS_RECHECK_MS = "http.logins.recheck.ms";
+    public static final String HTTP_SESSION_IDLE_TIMEOUT_MS = "http.session.idle.timeout.ms";
+    public static final String HTTP_SESSION_MAX_AGE_MS = "http.session.max.age.ms";
 
     /** The clients that the console answers. */
     public static final String CONSOLE_ACCESS = "console.access";
@@ -69,7 +77,7 @@ public final class ServerConfig {
                     "http://127.0.0.1:" + HttpListener.WORKER_PORT,
                     ConfigDef.Importance.HIGH,
                     "Address of the REST API, the schema registry, the console and `/metrics`. A node without `connect` and"
-                            + " `schemas` listens only if the port is not 8083.")
+                            + " `schemas` listens only if the port is not 8083. `https://` takes its certificate from `listeners.https.ssl.*`, or else `ssl.*`.")
             .define(
                     HTTP_ALLOWED_HOSTS,
                     ConfigDef.Type.LIST,
@@ -78,12 +86,37 @@ public final class ServerConfig {
                     "Further host names by which clients may call the REST API, and whose web pages may use it;"
                             + " `*` for all.")
             .define(
+                    HTTP_LOGINS_ENABLE,
+                    ConfigDef.Type.BOOLEAN,
+                    null,
+                    ConfigDef.Importance.HIGH,
+                    "Whether HTTP clients must log in as users of the cluster. Default: if the process's own broker or"
+                            + " controller has SASL, requires client certificates or has an authorizer.")
+            .define(
+                    HTTP_LOGINS_RECHECK_MS,
+                    ConfigDef.Type.LONG,
+                    10_000L,
+                    ConfigDef.Importance.LOW,
+                    "Time until a changed password, a deleted user or a changed role takes effect on HTTP.")
+            .define(
+                    HTTP_SESSION_IDLE_TIMEOUT_MS,
+                    ConfigDef.Type.LONG,
+                    1_800_000L,
+                    ConfigDef.Importance.LOW,
+                    "Time without the user's input after which a session of the console ends.")
+            .define(
+                    HTTP_SESSION_MAX_AGE_MS,
+                    ConfigDef.Type.LONG,
+                    43_200_000L,
+                    ConfigDef.Importance.LOW,
+                    "Time after its login at which a session of the console ends.")
+            .define(
                     CONSOLE_ACCESS,
                     ConfigDef.Type.STRING,
-                    "loopback",
+                    null,
                     ConfigDef.Importance.MEDIUM,
-                    "Clients of the console, which has no login: `loopback` for this machine, `open` for all that reach"
-                            + " `http.listeners`, or `off`.")
+                    "Clients of the console: `loopback` for this machine, `open` for all that reach"
+                            + " `http.listeners`, or `off`. Default: `open` with logins, else `loopback`.")
             .define(
                     SCHEMA_REGISTRY_URL,
                     ConfigDef.Type.STRING,
@@ -108,6 +141,10 @@ public final class ServerConfig {
     private static final Set<String> NOT_OF_THE_BROKER = Set.of(
             HTTP_LISTENERS,
             HTTP_ALLOWED_HOSTS,
+            HTTP_LOGINS_ENABLE,
+            HTTP_LOGINS_RECHECK_MS,
+            HTTP_SESSION_IDLE_TIMEOUT_MS,
+            HTTP_SESSION_MAX_AGE_MS,
             CONSOLE_ACCESS,
             BOOTSTRAP_SERVERS,
             SCHEMA_REGISTRY_URL,
@@ -216,11 +253,18 @@ public final class ServerConfig {
         return roles.contains(role);
     }
 
+    /** Returns whether the process has a broker or a controller. */
+    public boolean hasNode() {
+        return has(Role.BROKER) || has(Role.CONTROLLER);
+    }
+
     /** Returns the settings of the broker: all that belong to no other part. */
     public Map<String, String> broker() {
         Map<String, String> broker = new LinkedHashMap<>();
         for (String key : source.getPropertyNames()) {
-            if (!key.startsWith(CONNECT_PREFIX) && !NOT_OF_THE_BROKER.contains(key)) {
+            if (!key.startsWith(CONNECT_PREFIX)
+                    && !key.startsWith(HttpsSettings.PREFIX)
+                    && !NOT_OF_THE_BROKER.contains(key)) {
                 broker.put(key, raw(key));
             }
         }
@@ -239,13 +283,18 @@ public final class ServerConfig {
 
     /** Returns the settings of the Connect worker, without the prefix. */
     public Map<String, String> connect() {
-        Map<String, String> connect = new LinkedHashMap<>();
+        return withPrefix(CONNECT_PREFIX);
+    }
+
+    /** Returns the settings that start with the prefix, without it. */
+    Map<String, String> withPrefix(String prefix) {
+        Map<String, String> settings = new LinkedHashMap<>();
         for (String key : source.getPropertyNames()) {
-            if (key.startsWith(CONNECT_PREFIX)) {
-                connect.put(key.substring(CONNECT_PREFIX.length()), raw(key));
+            if (key.startsWith(prefix)) {
+                settings.put(key.substring(prefix.length()), raw(key));
             }
         }
-        return connect;
+        return settings;
     }
 
     /** Returns the addresses of the configured cluster, or null. */
@@ -256,6 +305,19 @@ public final class ServerConfig {
     /** Returns the address of the REST API. */
     public String httpListeners() {
         return raw(HTTP_LISTENERS);
+    }
+
+    /**
+     * Returns {@value #HTTP_LOGINS_ENABLE}; empty when it is not set.
+     *
+     * @throws UserError when it is neither true nor false
+     */
+    public Optional<Boolean> httpLogins() {
+        String value = raw(HTTP_LOGINS_ENABLE).strip();
+        if (!value.matches("(?i)|true|false")) {
+            throw new UserError(HTTP_LOGINS_ENABLE + " is '" + value + "': set it to true or false");
+        }
+        return value.isEmpty() ? Optional.empty() : Optional.of(Boolean.parseBoolean(value));
     }
 
     /** Returns host names separated by commas; see {@link AllowedHosts}. */

@@ -45,6 +45,10 @@ final class WorkerFile {
                     ServerConfig.BOOTSTRAP_SERVERS,
                     ServerConfig.HTTP_LISTENERS,
                     ServerConfig.HTTP_ALLOWED_HOSTS,
+                    ServerConfig.HTTP_LOGINS_ENABLE,
+                    ServerConfig.HTTP_LOGINS_RECHECK_MS,
+                    ServerConfig.HTTP_SESSION_IDLE_TIMEOUT_MS,
+                    ServerConfig.HTTP_SESSION_MAX_AGE_MS,
                     ServerConfig.SCHEMAS_TOPIC,
                     ServerConfig.SCHEMAS_LISTENERS -> settings.put(key, value);
             default -> settings.put(ServerConfig.CONNECT_PREFIX + key, value);

@@ -51,8 +51,8 @@ final class ConsoleGuard implements HttpHandler {
             Refusal.send(
                     exchange,
                     StatusCodes.FORBIDDEN,
-                    "The console has no login and answers only on localhost: use an SSH tunnel, or set "
-                            + ServerConfig.CONSOLE_ACCESS + " to open");
+                    "The console answers only on localhost: use an SSH tunnel, or set " + ServerConfig.CONSOLE_ACCESS
+                            + " to open");
         } else if (api && isForeign(exchange.getRequestHeaders())) {
             Refusal.send(
                     exchange,

@@ -7,9 +7,11 @@ import io.undertow.util.Headers;
 import io.undertow.util.Methods;
 import io.undertow.util.StatusCodes;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.utils.KafkaThread;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ public final class ConsoleRoutes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
 
     private static final String API = PATH + "api/";
+    private static final String SESSION = API + "session";
     private static final int API_THREADS = 8;
     private static final int PAGE_THREADS = 2;
 
@@ -62,18 +65,27 @@ public final class ConsoleRoutes implements AutoCloseable {
         }
     }
 
-    public List<Route> routes() {
+    /** @param logins null on a server without them */
+    public List<Route> routes(@Nullable LoginGate logins) {
+        HttpHandler session = logins == null
+                ? exchange -> JsonAnswer.send(exchange, Map.of("logins", false))
+                : logins.sessionHandler();
         return List.of(
                 new Route(
-                        exchange -> access != ConsoleAccess.OFF && isBrowserAtRoot(exchange),
-                        0,
-                        ConsoleRoutes::redirect),
-                Route.limited(ConsoleRoutes::isApi, API_THREADS, WAITING_MAX, new ConsoleGuard(access, api.handler())),
+                                exchange -> access != ConsoleAccess.OFF && isBrowserAtRoot(exchange),
+                                0,
+                                ConsoleRoutes::redirect)
+                        .open(),
+                new Route(Route.path(SESSION::equals), 1, new ConsoleGuard(access, session))
+                        .open("GET " + SESSION, "POST " + SESSION, "DELETE " + SESSION),
+                Route.limited(ConsoleRoutes::isApi, API_THREADS, WAITING_MAX, new ConsoleGuard(access, api.handler()))
+                        .ruledBy(api::rules),
                 Route.limited(
-                        path -> path.startsWith(PATH) || path.equals("/console"),
-                        PAGE_THREADS,
-                        WAITING_MAX,
-                        new ConsoleGuard(access, new DeployOnFirstRequest(this::page))));
+                                path -> path.startsWith(PATH) || path.equals("/console"),
+                                PAGE_THREADS,
+                                WAITING_MAX,
+                                new ConsoleGuard(access, new DeployOnFirstRequest(this::page)))
+                        .open("GET " + PATH + "{file}"));
     }
 
     static boolean isApi(String path) {

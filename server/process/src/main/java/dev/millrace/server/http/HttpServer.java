@@ -1,5 +1,7 @@
 package dev.millrace.server.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
@@ -28,12 +30,16 @@ public final class HttpServer implements AutoCloseable {
 
     private final ServerSocketChannel socket;
     private final InetSocketAddress bound;
-    private final String host;
+    private final HttpListener listener;
+    private final Protection protection;
     private @Nullable Selector firstConnection;
     private @Nullable UndertowServer undertow;
 
-    private HttpServer(HttpListener listener) throws IOException {
-        host = listener.host();
+    private HttpServer(HttpListener listener, Protection protection) throws IOException {
+        this.listener = listener;
+        this.protection =
+                new Protection(listener.https() ? requireNonNull(protection.https()) : null, protection.gate());
+        String host = listener.host();
         var wanted = new InetSocketAddress(InetAddress.getByName(host), listener.port());
         socket = ServerSocketChannel.open();
         try {
@@ -54,13 +60,19 @@ public final class HttpServer implements AutoCloseable {
      * @param routes a request goes to the first that takes it; the last one takes all
      * @throws UserError when the address is in use
      */
-    public static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, List<Route> routes) {
-        return bind(listener, allowedHosts, routes, HttpLimits.DEFAULT);
+    public static HttpServer bind(
+            HttpListener listener, AllowedHosts allowedHosts, List<Route> routes, Protection protection) {
+        return bind(listener, allowedHosts, routes, protection, HttpLimits.DEFAULT);
     }
 
-    static HttpServer bind(HttpListener listener, AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits) {
+    static HttpServer bind(
+            HttpListener listener,
+            AllowedHosts allowedHosts,
+            List<Route> routes,
+            Protection protection,
+            HttpLimits limits) {
         try {
-            var server = new HttpServer(listener);
+            var server = new HttpServer(listener, protection);
             server.serve(allowedHosts, routes, limits);
             return server;
         } catch (IOException e) {
@@ -73,9 +85,9 @@ public final class HttpServer implements AutoCloseable {
      * a twentieth to the memory of a broker that has no such client.
      */
     public static HttpServer bindLazily(
-            HttpListener listener, AllowedHosts allowedHosts, Supplier<List<Route>> routes) {
+            HttpListener listener, AllowedHosts allowedHosts, Supplier<List<Route>> routes, Protection protection) {
         try {
-            var server = new HttpServer(listener);
+            var server = new HttpServer(listener, protection);
             server.onFirstConnection(allowedHosts, routes);
             return server;
         } catch (IOException e) {
@@ -111,18 +123,21 @@ public final class HttpServer implements AutoCloseable {
     private synchronized void serve(AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits)
             throws IOException {
         if (socket.isOpen()) {
-            undertow = new UndertowServer(socket, allowedHosts, routes, limits);
+            undertow = new UndertowServer(socket, allowedHosts, routes, limits, protection);
         }
     }
 
-    /** Returns {@code http://host:port} with the actual port. */
+    /** Returns {@code http://host:port} or {@code https://host:port}, with the actual port. */
     public String address() {
-        return "http://" + host + ":" + bound.getPort();
+        return listener.scheme() + "://" + listener.host() + ":" + bound.getPort();
     }
 
-    /** Returns a URL by which this process can call the listener. It has an IP address, which the host check accepts. */
+    /** Returns a URL for clients on this machine. Without TLS it has an IP address, which the host check accepts. */
     public String localUrl() {
         InetAddress address = bound.getAddress();
+        if (listener.https()) {
+            return address.isAnyLocalAddress() ? "https://localhost:" + bound.getPort() : address();
+        }
         InetAddress callable = address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address;
         String literal = callable.getHostAddress();
         return "http://" + (callable instanceof Inet6Address ? "[" + literal + "]" : literal) + ":" + bound.getPort();

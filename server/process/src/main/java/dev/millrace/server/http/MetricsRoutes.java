@@ -1,9 +1,11 @@
 package dev.millrace.server.http;
 
+import dev.millrace.connect.access.HttpRole;
 import io.undertow.server.HttpHandler;
 import io.undertow.util.StatusCodes;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -26,7 +28,8 @@ public final class MetricsRoutes implements AutoCloseable {
             Refusal.always(StatusCodes.SERVICE_UNAVAILABLE, "This server is starting: try again later");
 
     public Route route() {
-        return Route.limited(PATH::equals, THREADS, WAITING_MAX, exchange -> current.handleRequest(exchange));
+        return Route.limited(PATH::equals, THREADS, WAITING_MAX, exchange -> current.handleRequest(exchange))
+                .ruledBy(() -> List.of(Rule.of("GET", PATH, HttpRole.LOOK)));
     }
 
     /**

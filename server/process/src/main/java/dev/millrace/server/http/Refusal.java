@@ -1,13 +1,10 @@
 package dev.millrace.server.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.rest.ErrorMapper;
 import io.undertow.io.IoCallback;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.util.Headers;
-import java.nio.ByteBuffer;
 
 /** Answers requests that don't reach the JAX-RS resources, with the same form of body as the resources' errors. */
 final class Refusal {
@@ -28,10 +25,6 @@ final class Refusal {
 
     static void send(HttpServerExchange exchange, int status, String message, IoCallback sent)
             throws JsonProcessingException {
-        byte[] body = new ObjectMapper().writeValueAsBytes(new ErrorMapper.Body(status, message));
-        exchange.setStatusCode(status);
-        exchange.getResponseHeaders().put(Headers.CONTENT_TYPE, "application/json");
-        exchange.setResponseContentLength(body.length);
-        exchange.getResponseSender().send(ByteBuffer.wrap(body), sent);
+        JsonAnswer.send(exchange.setStatusCode(status), new ErrorMapper.Body(status, message), sent);
     }
 }

@@ -1,11 +1,14 @@
 package dev.millrace.server.http;
 
+import dev.millrace.connect.access.HttpRole;
 import dev.millrace.schemas.registry.SchemaRegistry;
+import dev.millrace.schemas.registry.rest.Operation;
 import dev.millrace.schemas.registry.store.TopicSchemaLog;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.ServerConfig;
 import io.undertow.server.HttpHandler;
 import io.undertow.util.StatusCodes;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -26,7 +29,7 @@ public final class RegistryRoutes implements AutoCloseable {
 
     private final RegistrySettings settings;
     private final Supplier<Map<String, Object>> clientSettings;
-    private final HttpHandler handler = new DeployOnFirstRequest(this::open);
+    private final DeployOnFirstRequest handler = new DeployOnFirstRequest(this::open);
     private @Nullable SchemaRegistry registry;
     private boolean closed;
 
@@ -42,16 +45,37 @@ public final class RegistryRoutes implements AutoCloseable {
 
     /** Returns the route beside the REST API. */
     public Route route() {
-        return Route.limited(RegistryRoutes::includes, THREADS, WAITING_MAX, handler);
+        return Route.limited(RegistryRoutes::includes, THREADS, WAITING_MAX, handler)
+                .ruledBy(() ->
+                        rules().stream().filter(rule -> includes(rule.path())).toList());
     }
 
     /** Returns the route for a listener without the REST API, where the registry also answers {@code /}. */
     public Route routeWithRoot() {
-        return Route.limited(path -> path.equals("/") || includes(path), THREADS, WAITING_MAX, handler);
+        return Route.limited(path -> path.equals("/") || includes(path), THREADS, WAITING_MAX, handler)
+                .ruledBy(this::rules);
     }
 
     private static boolean includes(String path) {
         return PATH.matcher(path).lookingAt();
+    }
+
+    /** There are none beside another registry. */
+    private List<Rule> rules() {
+        handler.deploy();
+        synchronized (this) {
+            return registry == null
+                    ? List.of()
+                    : registry.operations().stream().map(RegistryRoutes::rule).toList();
+        }
+    }
+
+    private static Rule rule(Operation operation) {
+        return switch (operation.effect()) {
+            case READS -> Rule.of(operation.method(), operation.path(), HttpRole.LOOK);
+            case REGISTERS -> Rule.of(operation.method(), operation.path(), HttpRole.OPERATE, Rule.Kind.REGISTRATION);
+            case MANAGES -> Rule.of(operation.method(), operation.path(), HttpRole.OPERATE);
+        };
     }
 
     private synchronized HttpHandler open() {

@@ -1,20 +1,26 @@
 package dev.millrace.server.http;
 
 import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.util.Methods;
 import io.undertow.util.StatusCodes;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Owns JAX-RS resources. Requests wait until {@link #serve} adds them, and the first one deploys them. Thread-safe. */
 public final class RestRoutes implements AutoCloseable {
+
+    static final String HEALTH = "/health";
 
     /** Reserved for {@code /health}, which matters most while other requests hang. */
     private static final int HEALTH_THREADS = 2;
 
     private final CompletableFuture<Supplier<Set<Object>>> resources = new CompletableFuture<>();
     private final DeployOnFirstRequest deployment;
+    private @Nullable Set<Object> created;
     private volatile HttpHandler current;
 
     /** Creates the routes of Connect's REST API. */
@@ -23,9 +29,20 @@ public final class RestRoutes implements AutoCloseable {
     }
 
     RestRoutes(String name) {
-        deployment = new DeployOnFirstRequest(
-                () -> Resteasy.deploy(name, resources.join().get()));
+        deployment = new DeployOnFirstRequest(() -> Resteasy.deploy(name, created()));
         current = deployment;
+    }
+
+    private synchronized Set<Object> created() {
+        if (created == null) {
+            created = resources.join().get();
+        }
+        return created;
+    }
+
+    /** Returns the rules of the resources that requests will reach. Waits for {@link #serve}. */
+    List<Rule> rules() {
+        return ResourceRules.of(created());
     }
 
     /** Deploys the resources ahead of the first request, and waits for it. */
@@ -49,8 +66,16 @@ public final class RestRoutes implements AutoCloseable {
 
     List<Route> routes(HttpLimits limits) {
         return List.of(
-                new Route(Route.path("/health"::equals), HEALTH_THREADS, handler()),
-                Route.limited(path -> true, limits.runningMax(), limits.waitingMax(), handler()));
+                new Route(RestRoutes::isHealthCheck, HEALTH_THREADS, handler()).open("GET " + HEALTH),
+                Route.limited(path -> true, limits.runningMax(), limits.waitingMax(), handler())
+                        .ruledBy(this::rules));
+    }
+
+    /** Takes no other spelling of the path, which RESTEasy might read as another one. */
+    private static boolean isHealthCheck(HttpServerExchange exchange) {
+        return exchange.getRequestURI().equals(HEALTH)
+                && (exchange.getRequestMethod().equals(Methods.GET)
+                        || exchange.getRequestMethod().equals(Methods.HEAD));
     }
 
     HttpHandler handler() {

@@ -9,6 +9,7 @@ import jakarta.servlet.ServletException;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jboss.resteasy.core.ResteasyDeploymentImpl;
 import org.jboss.resteasy.plugins.server.servlet.HttpServlet30Dispatcher;
 import org.jboss.resteasy.plugins.server.servlet.ResteasyContextParameters;
@@ -30,8 +31,9 @@ final class Resteasy {
                 .filter(resource -> resource.getClass().isAnnotationPresent(Path.class))
                 .toList();
         deployment.setResources(served);
-        deployment.setProviders(resources.stream()
-                .filter(resource -> !served.contains(resource))
+        deployment.setProviders(Stream.concat(
+                        Stream.of(new CallerFilter()),
+                        resources.stream().filter(resource -> !served.contains(resource)))
                 .toList());
         deployment.getDefaultContextObjects().put(Caller.class, Caller.ANYONE);
         DeploymentInfo info = Servlets.deployment()

@@ -4,7 +4,10 @@ import dev.millrace.server.config.ServerConfig;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.StatusCodes;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A kind of request, with its handler and the threads that are reserved for it. No route can hold up another. */
 public final class Route {
@@ -12,11 +15,46 @@ public final class Route {
     private final Predicate<HttpServerExchange> requests;
     private final int threads;
     private final HttpHandler handler;
+    private final boolean open;
+    private final Supplier<List<Rule>> rules;
 
+    /** Creates a route that only an administrator may call, where there are logins. */
     Route(Predicate<HttpServerExchange> requests, int threads, HttpHandler handler) {
+        this(requests, threads, handler, false, List::of);
+    }
+
+    private Route(
+            Predicate<HttpServerExchange> requests,
+            int threads,
+            HttpHandler handler,
+            boolean open,
+            Supplier<List<Rule>> rules) {
         this.requests = requests;
         this.threads = threads;
         this.handler = handler;
+        this.open = open;
+        this.rules = rules;
+    }
+
+    /**
+     * Returns this route with the roles of its operations.
+     *
+     * @param operations called after the first login; may block
+     */
+    Route ruledBy(Supplier<List<Rule>> operations) {
+        return new Route(requests, threads, handler, false, operations);
+    }
+
+    /**
+     * Returns this route for clients without a login.
+     *
+     * @param operations for the list of routes, such as {@code GET /health}
+     */
+    Route open(String... operations) {
+        return new Route(requests, threads, handler, true, () -> Stream.of(operations)
+                .map(operation -> operation.split(" ", 2))
+                .map(parts -> Rule.of(parts[0], parts[1], null))
+                .toList());
     }
 
     /** Returns a route that processes {@code runningMax} requests at a time, and refuses those beyond its queue. */
@@ -52,6 +90,14 @@ public final class Route {
 
     boolean takes(HttpServerExchange exchange) {
         return requests.test(exchange);
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    List<Rule> rules() {
+        return rules.get();
     }
 
     int threads() {

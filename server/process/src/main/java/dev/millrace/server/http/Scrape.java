@@ -1,5 +1,7 @@
 package dev.millrace.server.http;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.server.http.MetricsRoutes.Page;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
@@ -46,6 +48,7 @@ public final class Scrape {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public Response get() {
         HttpServerExchange exchange = ServletRequestContext.requireCurrent().getExchange();
         return Response.ok((StreamingOutput) out -> write(exchange, out), CONTENT_TYPE)

@@ -4,6 +4,7 @@ import dev.millrace.server.config.AllowedHosts;
 import io.undertow.UndertowOptions;
 import io.undertow.server.DefaultByteBufferPool;
 import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpOpenListener;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -34,14 +35,16 @@ final class UndertowServer implements AutoCloseable {
     private final XnioWorker worker;
     private final AcceptingChannel<StreamConnection> acceptor;
 
-    UndertowServer(ServerSocketChannel socket, AllowedHosts allowedHosts, List<Route> routes, HttpLimits limits)
+    UndertowServer(
+            ServerSocketChannel socket,
+            AllowedHosts allowedHosts,
+            List<Route> routes,
+            HttpLimits limits,
+            Protection protection)
             throws IOException {
-        HttpHandler router = exchange -> routes.stream()
-                .filter(route -> route.takes(exchange))
-                .findFirst()
-                .orElseThrow()
-                .handler()
-                .handleRequest(exchange);
+        HttpHandler router = exchange -> routeOf(exchange, routes).handler().handleRequest(exchange);
+        HttpHandler admitted = new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, new LoginPrompt(router));
+        Gate gate = protection.gate();
         var http = new HttpOpenListener(
                 new DefaultByteBufferPool(true, BUFFER_BYTES, -1, BUFFERS_PER_THREAD),
                 OptionMap.builder()
@@ -51,7 +54,8 @@ final class UndertowServer implements AutoCloseable {
                         .set(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                         .getMap());
         http.setRootHandler(new HostCheck(
-                allowedHosts, new WholeRequest(limits.bodyBytesMax(), BUFFER_BYTES, new LoginPrompt(router))));
+                allowedHosts,
+                gate == null ? admitted : exchange -> gate.admit(exchange, routeOf(exchange, routes), admitted)));
         worker = Xnio.getInstance(UndertowServer.class.getClassLoader())
                 .createWorker(OptionMap.builder()
                         .set(Options.WORKER_IO_THREADS, IO_THREADS)
@@ -71,8 +75,17 @@ final class UndertowServer implements AutoCloseable {
                         .set(Options.READ_TIMEOUT, limits.silenceMs())
                         .set(Options.WRITE_TIMEOUT, limits.silenceMs())
                         .getMap());
-        acceptor.getAcceptSetter().set(ChannelListeners.openListenerAdapter(http));
+        Https https = protection.https();
+        acceptor.getAcceptSetter()
+                .set(ChannelListeners.openListenerAdapter(https == null ? http : https.encrypting(http)));
         acceptor.resumeAccepts();
+    }
+
+    private static Route routeOf(HttpServerExchange exchange, List<Route> routes) {
+        return routes.stream()
+                .filter(route -> route.takes(exchange))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

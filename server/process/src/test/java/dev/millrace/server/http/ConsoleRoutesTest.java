@@ -90,9 +90,10 @@ class ConsoleRoutesTest {
         server = HttpServer.bind(
                 listener,
                 AllowedHosts.of(settings, listener),
-                Stream.of(List.of(fromPeer), console.routes(), rest.routes())
+                Stream.of(List.of(fromPeer), console.routes(null), rest.routes())
                         .flatMap(List::stream)
-                        .toList());
+                        .toList(),
+                Protection.NONE);
     }
 
     @AfterEach

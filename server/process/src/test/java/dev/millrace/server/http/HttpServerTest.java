@@ -80,7 +80,11 @@ class HttpServerTest {
         List<Route> routes = new ArrayList<>(List.of(registry.route()));
         routes.addAll(rest.routes(limits));
         return HttpServer.bind(
-                listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), routes, limits);
+                listener,
+                AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener),
+                routes,
+                Protection.NONE,
+                limits);
     }
 
     private void restart(HttpLimits limits) {
@@ -119,10 +123,14 @@ class HttpServerTest {
 
     private HttpServer bindLazily(int port, Runnable beforeRoutes) {
         var listener = new HttpListener("127.0.0.1", port);
-        return HttpServer.bindLazily(listener, AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener), () -> {
-            beforeRoutes.run();
-            return List.of(Route.withoutRegistry());
-        });
+        return HttpServer.bindLazily(
+                listener,
+                AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener),
+                () -> {
+                    beforeRoutes.run();
+                    return List.of(Route.withoutRegistry());
+                },
+                Protection.NONE);
     }
 
     @Test

@@ -55,7 +55,8 @@ class RequestQueueTest {
         try (HttpServer server = HttpServer.bind(
                         listener,
                         AllowedHosts.of(ServerConfig.of(Map.of(), Map.of()), listener),
-                        List.of(Route.limited(path -> true, 1, 10, onWorkerThread)));
+                        List.of(Route.limited(path -> true, 1, 10, onWorkerThread)),
+                        Protection.NONE);
                 Client first = Client.of(server);
                 Client second = Client.of(server)) {
             for (int round = 0; round < ROUNDS; round++) {

@@ -9,6 +9,7 @@ import dev.millrace.schemas.registry.error.ErrorCode;
 import dev.millrace.schemas.registry.error.RegistryException;
 import dev.millrace.schemas.registry.log.SchemaLog;
 import dev.millrace.schemas.registry.model.Json;
+import dev.millrace.schemas.registry.rest.Operation.Effect;
 import java.util.List;
 import java.util.function.Function;
 
@@ -25,8 +26,14 @@ final class CompatibilityRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.of("POST /compatibility/subjects/{subject}/versions", r -> check(r, registration::problems)),
-                Route.of("POST /compatibility/subjects/{subject}/versions/{version}", this::checkAgainstVersion));
+                Route.of(
+                        "POST /compatibility/subjects/{subject}/versions",
+                        Effect.READS,
+                        r -> check(r, registration::problems)),
+                Route.of(
+                        "POST /compatibility/subjects/{subject}/versions/{version}",
+                        Effect.READS,
+                        this::checkAgainstVersion));
     }
 
     private JsonNode checkAgainstVersion(Request request) {

@@ -44,6 +44,10 @@ public final class RestHandler implements HttpHandler {
         routes.add(Route.of("GET /associations/resources/{namespace}/{name}", none));
     }
 
+    public List<Operation> operations() {
+        return routes.stream().map(Route::operation).toList();
+    }
+
     @Override
     public void handleRequest(HttpServerExchange exchange) throws IOException {
         if (exchange.isInIoThread()) {

@@ -12,6 +12,7 @@ import dev.millrace.schemas.registry.model.SchemaVersion;
 import dev.millrace.schemas.registry.model.Subjects;
 import dev.millrace.schemas.registry.model.VersionKey;
 import dev.millrace.schemas.registry.model.Visibility;
+import dev.millrace.schemas.registry.rest.Operation.Effect;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,11 @@ final class SubjectRoutes {
         return List.of(
                 Route.of("GET /contexts", r -> Answers.list(r.page(log.read(queries::contexts)), TextNode::valueOf)),
                 Route.of("GET /subjects", this::subjects),
-                Route.of("POST /subjects/{subject}", this::lookUp),
+                Route.of("POST /subjects/{subject}", Effect.READS, this::lookUp),
                 Route.of("DELETE /subjects/{subject}", this::deleteSubject),
                 Route.of("GET /subjects/{subject}/metadata", this::withMetadata),
                 Route.of("GET /subjects/{subject}/versions", this::versions),
-                Route.of("POST /subjects/{subject}/versions", this::register),
+                Route.of("POST /subjects/{subject}/versions", Effect.REGISTERS, this::register),
                 Route.of("GET /subjects/{subject}/versions/{version}", this::version),
                 Route.of("DELETE /subjects/{subject}/versions/{version}", this::deleteVersion),
                 Route.of("GET /subjects/{subject}/versions/{version}/schema", r -> Answers.bareSchema(version(r))),

@@ -1,0 +1,34 @@
+package dev.millrace.server.http;
+
+import dev.millrace.broker.audit.AuditLog;
+import io.undertow.server.HttpServerExchange;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/** Writes refused HTTP requests to the audit log. Any thread. */
+final class Audit {
+
+    private Audit() {}
+
+    static void login(HttpServerExchange exchange, @Nullable String user, String reason) {
+        write(AuditLog.Kind.LOGIN, exchange, user, reason);
+    }
+
+    static void route(HttpServerExchange exchange, @Nullable KafkaPrincipal user, String reason) {
+        write(AuditLog.Kind.HTTP, exchange, user == null ? null : user.toString(), reason);
+    }
+
+    /** Leaves out the query, where a client may have put a secret. */
+    private static void write(AuditLog.Kind kind, HttpServerExchange exchange, @Nullable String user, String reason) {
+        AuditLog.refused(
+                kind,
+                "user",
+                user,
+                "from",
+                exchange.getSourceAddress().getAddress().getHostAddress(),
+                "route",
+                exchange.getRequestMethod() + " " + exchange.getRequestPath(),
+                "reason",
+                reason);
+    }
+}
