@@ -454,6 +454,9 @@ class HttpSecurityTest {
         assertThat(send(CLIENT, "POST", "/connectors", connector, as("administer"))
                         .statusCode())
                 .isEqualTo(201);
+        String edit = "{\"config\": "
+                + JSON.readTree(connector).path("config").toString().replace("orders", "more") + "}";
+        send(CLIENT, "POST", "/deploy/connectors/sink/edit", edit, as("administer"));
 
         assertThat(get("/connectors/sink/config", as("administer")).body()).contains("s3cret-1", "s3cret-2");
         for (String path : List.of(
