@@ -1,10 +1,10 @@
 package dev.millrace.broker.request;
 
-import dev.millrace.broker.network.NoFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.millrace.broker.network.NoFeatures;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -118,7 +118,7 @@ class ServerConfigTest {
         assertThat(HttpListener.parse("http://my_host:8083/")).isEqualTo(new HttpListener("my_host", 8083));
         assertThat(HttpListener.parse("http://[::1]:8083")).isEqualTo(new HttpListener("[::1]", 8083));
         for (String wrong : List.of(
-                "127.0.0.1:8083", "https://h:1", "http://h", "http://h:x", "http://h:70000", "http://a:1,http://b:2")) {
+                "127.0.0.1:8083", "ftp://h:1", "http://h", "http://h:x", "http://h:70000", "http://a:1,http://b:2")) {
             assertThatThrownBy(() -> HttpListener.parse(wrong))
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("http.listeners: '" + wrong + "'");
