@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,6 +79,9 @@ public final class Broker implements AutoCloseable {
     private final NodeThreads threads;
     private final NodeEnvironment environment;
     private final Supplier<ClusterImage> image;
+
+    /** Set during the start. A node without first users loads no class of the store. */
+    private @Nullable Supplier<AccessStore> accessStore;
 
     private Broker(BrokerConfig config, FatalErrorHandler fatal) {
         this.config = config;
@@ -184,6 +188,7 @@ public final class Broker implements AutoCloseable {
                 services.handlers(directories.metadataDirectoryId(), quotas, reporters),
                 new FinalizedFeatures(metadata::image),
                 authorizer));
+        accessStore = () -> new AccessStore.Standalone(metadata);
         return metadata::image;
     }
 
@@ -212,6 +217,7 @@ public final class Broker implements AutoCloseable {
                 startAuthorizer(clusterId, node.membership.identity().brokerEndpoints(), controllerEndpoints);
         CompletableFuture<Void> active = entry.settings.broker() ? startBrokerRole(node, authorized) : authorized;
         await(CompletableFuture.allOf(node.start(policies), active));
+        accessStore = () -> new AccessStore.InCluster(node.membership.controller());
         return node.images::image;
     }
 
@@ -310,8 +316,7 @@ public final class Broker implements AutoCloseable {
         try {
             future.get();
         } catch (InterruptedException e) {
-            // The flag stays cleared: it would break the file channels that closing has to flush.
-            throw new KafkaException("The start was interrupted", e);
+            throw interrupted(e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof RuntimeException unchecked) {
@@ -319,6 +324,11 @@ public final class Broker implements AutoCloseable {
             }
             throw new KafkaException(cause.getMessage(), cause);
         }
+    }
+
+    /** The thread's flag stays cleared: it would break the file channels that closing has to flush. */
+    private static KafkaException interrupted(InterruptedException cause) {
+        return new KafkaException("The start was interrupted", cause);
     }
 
     private static CompletableFuture<Void> closeOn(Loop loop, SingleNodeMetadataLog log) {
@@ -342,6 +352,26 @@ public final class Broker implements AutoCloseable {
         return advertised.stream()
                 .map(endpoint -> endpoint.host() + ":" + endpoint.port())
                 .collect(Collectors.joining(","));
+    }
+
+    /**
+     * Stores the first users and ACLs, unless the cluster has had some. For a node with the broker role, right after its start.
+     *
+     * @param source is called only if the cluster may need it
+     * @throws KafkaException with a one-line message for the user when they can't be stored
+     */
+    public void storeOnce(Supplier<FirstAccess> source) {
+        NodeAuthorizer authorizer = environment.authorizer();
+        try {
+            new FirstAccessSetup(
+                            Objects.requireNonNull(accessStore).get(),
+                            () -> image.get().clients(),
+                            authorizer != null && authorizer.storesAcls(),
+                            config.metadataLogDir())
+                    .run(source);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
     }
 
     /** Returns the listeners of {@link #bootstrapServers}. */

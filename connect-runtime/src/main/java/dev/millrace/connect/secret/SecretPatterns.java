@@ -25,6 +25,7 @@ public final class SecretPatterns {
     /** The first group of each pattern is the secret. Of overlapping matches the earlier pattern wins. */
     private static final List<Pattern> EMBEDDED = Stream.of(
                     WORD + "=" + VALUE_QUOTED, // JAAS
+                    "\\buser_[^\\s=]++=" + VALUE_QUOTED, // JAAS of a server with PLAIN
                     WORD + "\"\\s*:\\s*" + VALUE_QUOTED, // JSON
                     WORD + "='([^']+)'",
                     WORD + "=\\{((?:[^}]++|}})++)}", // SQL Server

@@ -35,7 +35,7 @@ public final class Secrets implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);
 
     /** Providers that need no class setting: {@code config.providers=env,file} is enough. */
-    private static final Map<String, String> KNOWN = Map.of(
+    public static final Map<String, String> KNOWN = Map.of(
             "file", "org.apache.kafka.common.config.provider.FileConfigProvider",
             "env", "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
             "dir", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");

@@ -78,6 +78,11 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
         return plugin;
     }
 
+    /** Returns whether the plugin's ACLs are those of the metadata. */
+    public boolean storesAcls() {
+        return feed != null;
+    }
+
     /** Keeps the ACLs in the metadata of a standalone node. Call before the metadata starts. */
     public void storeIn(MetadataService metadata) {
         storeIn(new StandaloneAclStore(metadata));

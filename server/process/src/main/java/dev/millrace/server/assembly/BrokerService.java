@@ -9,6 +9,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,10 @@ class BrokerService {
     void start(@Observes @Priority(Starting.BROKER) Starting starting) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
             broker = Broker.start(BrokerConfig.parse(settings.broker()));
+            Path firstUsers = settings.firstUsersFile();
+            if (firstUsers != null && settings.has(Role.BROKER)) {
+                FirstUsersLoader.storeOnce(firstUsers, broker);
+            }
         }
     }
 
@@ -53,10 +58,22 @@ class BrokerService {
         return broker == null ? new CompletableFuture<>() : broker.failure();
     }
 
-    /** Returns the addresses of the broker, or of the configured cluster. */
+    /** Returns all addresses of the broker, or those of the configured cluster. */
+    String addresses() {
+        return broker != null && settings.has(Role.BROKER) ? broker.bootstrapServers() : bootstrapServers();
+    }
+
+    /**
+     * Returns the addresses for the clients of this process: a listener of the broker, or the configured cluster.
+     *
+     * @throws UserError when the clients' settings fit no listener
+     */
     String bootstrapServers() {
+        if (broker != null && settings.has(Role.BROKER)) {
+            return new OwnListener(settings, broker.endpoints()).addresses();
+        }
         // A worker or registry can't use the listener of a controller.
-        if (broker != null && (settings.has(Role.BROKER) || !settings.has(Role.SCHEMAS))) {
+        if (broker != null && !settings.has(Role.SCHEMAS)) {
             return broker.bootstrapServers();
         }
         String elsewhere = settings.bootstrapServers();

@@ -2,6 +2,7 @@ package dev.millrace.server.assembly;
 
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -46,6 +48,7 @@ public final class MillraceServer implements AutoCloseable {
 
     /** Connects the parts and starts none, so that nothing is created or bound yet. */
     public static MillraceServer assemble(ServerConfig configured) {
+        KnownSecrets.OF_PROCESS.add(KnownSecrets.Use.RUNNING, configured.secrets());
         ServerConfig settings = withDefaultRoles(configured);
         check(settings);
         ConfigProviderResolver.setInstance(new SmallRyeConfigProviderResolver());
@@ -86,13 +89,25 @@ public final class MillraceServer implements AutoCloseable {
         }
     }
 
-    /** Leaves out the Connect worker in a cluster: its brokers should share their heap with plugins only on request. */
+    /**
+     * Leaves out the Connect worker in a cluster: its brokers should share their heap with plugins only on request. Leaves it out
+     * also where it could not log in, as with the file of a secured Apache Kafka.
+     */
     static ServerConfig withDefaultRoles(ServerConfig settings) {
-        if (settings.setsRoles() || !BrokerConfig.parse(settings.broker()).describesCluster()) {
+        if (settings.setsRoles()) {
             return settings;
         }
-        LoggerFactory.getLogger(MillraceServer.class)
-                .info("This node of a cluster runs no connectors: add connect to process.roles to run them");
+        BrokerConfig broker = BrokerConfig.parse(settings.broker());
+        Logger log = LoggerFactory.getLogger(MillraceServer.class);
+        if (broker.describesCluster()) {
+            log.info("This node of a cluster runs no connectors: add connect to process.roles to run them");
+            return settings.withRoles("broker,controller");
+        }
+        Optional<String> lack = new OwnListener(settings, broker.endpoints()).lack();
+        if (lack.isEmpty() || !settings.connect().isEmpty()) {
+            return settings;
+        }
+        log.warn("This node runs no connectors and no schema registry, since {}", lack.get());
         return settings.withRoles("broker,controller");
     }
 
@@ -103,7 +118,14 @@ public final class MillraceServer implements AutoCloseable {
      */
     public static void check(ServerConfig settings) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
-            BrokerConfig.parse(settings.broker());
+            BrokerConfig broker = BrokerConfig.parse(settings.broker());
+            if (settings.has(Role.BROKER) && settings.has(Role.SCHEMAS)) {
+                new OwnListener(settings, broker.endpoints()).addresses();
+            }
+        }
+        if (settings.firstUsersFile() != null && !settings.has(Role.BROKER) && !settings.has(Role.CONTROLLER)) {
+            throw new UserError(ServerConfig.FIRST_USERS_FILE
+                    + " is set, but this process has no broker: move the setting to the brokers");
         }
         if (settings.has(Role.CONNECT)) {
             // The worker starts with the first request, which is too late to report a wrong setting.
@@ -124,7 +146,7 @@ public final class MillraceServer implements AutoCloseable {
 
     /** Returns the addresses of the broker here, or of the configured cluster. */
     public String bootstrapServers() {
-        return container.select(BrokerService.class).get().bootstrapServers();
+        return container.select(BrokerService.class).get().addresses();
     }
 
     /** Completes with a message in one line when the broker can't continue. The server has to be closed then. */

@@ -1,5 +1,6 @@
 package dev.millrace.server.config;
 
+import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
 import io.smallrye.config.PropertiesConfigSource;
@@ -134,7 +135,13 @@ public final class ServerConfig {
                     ConfigDef.Type.STRING,
                     null,
                     ConfigDef.Importance.MEDIUM,
-                    "A further address that serves only the schema registry, such as `http://0.0.0.0:8081`.");
+                    "A further address that serves only the schema registry, such as `http://0.0.0.0:8081`.")
+            .define(
+                    FIRST_USERS_FILE,
+                    ConfigDef.Type.STRING,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "JSON file with the SCRAM users and ACLs that a broker stores once, in a cluster that has none.");
 
     private static final Map<String, String> DEFAULTS = defaults();
 
@@ -148,6 +155,7 @@ public final class ServerConfig {
             CONSOLE_ACCESS,
             BOOTSTRAP_SERVERS,
             SCHEMA_REGISTRY_URL,
+            FIRST_USERS_FILE,
             SCHEMAS_TOPIC,
             SCHEMAS_LISTENERS);
 
@@ -166,7 +174,7 @@ public final class ServerConfig {
     }
 
     /**
-     * Loads settings.
+     * Loads settings, and resolves their references to config providers.
      *
      * @param file a properties file, such as Apache Kafka's server.properties or connect-distributed.properties; null for none
      * @param overrides {@code key=value}, which override the file
@@ -176,8 +184,16 @@ public final class ServerConfig {
         Map<String, String> settings = file == null ? WITHOUT_FILE : read(file);
         Map<String, String> overriding = parseOverrides(overrides);
         return WorkerFile.is(settings)
-                ? of(WorkerFile.toServerSettings(settings), WorkerFile.toServerOverrides(overriding))
-                : of(settings, overriding);
+                ? resolved(WorkerFile.toServerSettings(settings), WorkerFile.toServerOverrides(overriding))
+                : resolved(settings, overriding);
+    }
+
+    private static ServerConfig resolved(Map<String, String> settings, Map<String, String> overrides) {
+        Map<String, String> written = new LinkedHashMap<>(settings);
+        written.putAll(overrides);
+        Map<String, String> all = ServerReferences.resolve(written);
+        TokenSources.allow(all);
+        return of(all, Map.of());
     }
 
     /** Replaces {@code ${config.dir}}, so that a folder with settings and certificates works wherever it is. */
@@ -302,6 +318,12 @@ public final class ServerConfig {
         return source.getConfigValue(BOOTSTRAP_SERVERS).getValue();
     }
 
+    /** Returns the file with the first users and ACLs, or null. */
+    public @Nullable Path firstUsersFile() {
+        String file = raw(FIRST_USERS_FILE);
+        return file.isEmpty() ? null : Path.of(file);
+    }
+
     /** Returns the address of the REST API. */
     public String httpListeners() {
         return raw(HTTP_LISTENERS);
@@ -323,6 +345,13 @@ public final class ServerConfig {
     /** Returns host names separated by commas; see {@link AllowedHosts}. */
     public String httpAllowedHosts() {
         return raw(HTTP_ALLOWED_HOSTS);
+    }
+
+    /** Returns the passwords and keys among the settings. */
+    public Set<String> secrets() {
+        Map<String, String> all = new LinkedHashMap<>();
+        source.getPropertyNames().forEach(key -> all.put(key, raw(key)));
+        return LiteralSecrets.BY_NAME.in(all);
     }
 
     /** Returns all settings, for injection by key. */

@@ -64,12 +64,16 @@ final class AlterUserScramCredentialsHandler
             changes.add(change(deletion.name(), deletion.mechanism(), mechanism -> null));
         }
         for (ScramCredentialUpsertion upsertion : wanted.upsertions()) {
-            changes.add(change(upsertion.name(), upsertion.mechanism(), mechanism -> credential(upsertion, mechanism)));
+            changes.add(change(upsertion));
         }
         context.metadata()
                 .submit(new AlterScramCredentials(
                         List.copyOf(changes),
                         new MappedCallback<>(callback, AlterUserScramCredentialsHandler::response)));
+    }
+
+    static AlterScramCredentials.Change change(ScramCredentialUpsertion upsertion) {
+        return change(upsertion.name(), upsertion.mechanism(), mechanism -> credential(upsertion, mechanism));
     }
 
     private static AlterScramCredentials.Change change(

@@ -5,7 +5,9 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.PropertiesFile;
 import dev.millrace.server.config.Role;
+import dev.millrace.server.config.SecretFiles;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.server.logging.StopHook;
 import java.nio.file.Path;
@@ -52,6 +54,10 @@ public final class ServerCommand implements Command {
         ServerConfig settings = ServerConfig.load(file, invocation.values("override"));
         for (String key : settings.workerKeysWithoutPrefix()) {
             invocation.progress("warning: " + key + " is ignored: write " + ServerConfig.CONNECT_PREFIX + key);
+        }
+        if (file != null) {
+            SecretFiles.exposure(file, PropertiesFile.read(file))
+                    .ifPresent(line -> invocation.progress("warning: " + line));
         }
         var stop = new ServerStop();
         var closed = new CountDownLatch(1);
