@@ -27,6 +27,11 @@ public interface JobTaskContext {
     /** Returns the worker's schema registry. The URL may contain a password. */
     String schemaRegistryUrl();
 
+    /** Returns the settings of a client for that registry: its address, and its login and TLS settings if it needs them. */
+    default Map<String, String> schemaRegistrySettings() {
+        return Map.of("schema.registry.url", schemaRegistryUrl());
+    }
+
     /** Returns the local files of {@link AbstractJobConnector#CODE}, in its order. */
     List<Path> code();
 

@@ -16,7 +16,6 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -39,8 +38,7 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
             InvalidRecordException.class,
             InvalidTimestampException.class,
             UnsupportedForMessageFormatException.class,
-            InvalidTopicException.class,
-            TopicAuthorizationException.class);
+            InvalidTopicException.class);
 
     /** The producer's buffer bounds only bytes. Filled with small records, it keeps some 200 MB of their objects alive. */
     static final int UNACKNOWLEDGED_MAX = 10_000;
@@ -132,7 +130,7 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     }
 
     private void fail(ProducerRecord<byte[], byte[]> letter, Exception error) {
-        fail(new ConnectException("Cannot write to topic " + letter.topic() + ": " + error.getMessage(), error));
+        fail(Failures.ofWrite(letter.topic(), error.getMessage(), error));
     }
 
     private void fail(ConnectException error) {
@@ -169,11 +167,8 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
         }
     }
 
-    /** Returns whether only this record is at fault. Other errors wait for a broker, or come from closing the producer. */
+    /** Returns whether only this record is at fault. Other errors wait for a broker, come from closing the producer, or would hit every record, as a missing ACL does. */
     private boolean speaksOfRecord(Exception error) {
-        if (deadLetters != null && error instanceof TopicAuthorizationException) {
-            return false; // A missing permission would move the whole source into the queue.
-        }
         return RECORD_ERRORS.stream().anyMatch(type -> type.isInstance(error));
     }
 

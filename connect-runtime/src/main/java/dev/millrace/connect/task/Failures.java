@@ -1,5 +1,8 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -8,8 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +135,16 @@ public final class Failures {
     static ConnectException ofSend(String topic, SourceRecord record, int bytes, Exception error) {
         boolean tooLarge = error instanceof RecordTooLargeException || error instanceof RecordBatchTooLargeException;
         String reason = tooLarge ? tooLarge(record, bytes, error) : String.valueOf(error.getMessage());
-        return new ConnectException("Cannot write to topic " + topic + ": " + reason, error);
+        return ofWrite(topic, reason, error);
+    }
+
+    /** Returns the error for a failed write. */
+    static ConnectException ofWrite(String topic, @Nullable String reason, Exception error) {
+        var failure = new ConnectException("Cannot write to topic " + topic + ": " + reason, error);
+        // The refusal of a producer id means that the login may write to no topic.
+        return error instanceof TopicAuthorizationException || error instanceof ClusterAuthorizationException
+                ? MissingAclException.explain(failure, Login.CONNECTOR, Right.onTopic(AclOperation.WRITE, topic))
+                : failure;
     }
 
     private static String tooLarge(SourceRecord record, int bytes, Exception error) {

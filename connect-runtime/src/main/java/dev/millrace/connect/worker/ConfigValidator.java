@@ -374,12 +374,14 @@ final class ConfigValidator {
             ConfigDef definition = PluginDefinition.of(plugin);
             Map<String, String> given = ConnectorDefinition.withPrefix(prefix, config);
             given.put(ConverterConfig.TYPE_CONFIG, part);
-            boolean workersRegistry = DefaultRegistry.addTo(given, plugin, worker);
+            Map<String, String> own = new HashMap<>(given);
+            DefaultRegistry.addTo(given, plugin, worker);
             Map<String, ConfigValue> values = definition.validateAll(given);
-            ConfigValue url = values.get(WorkerConfig.SCHEMA_REGISTRY_URL);
-            if (workersRegistry && url != null) {
-                url.value(null); // The worker's URL may contain a password.
-            }
+            values.forEach((key, value) -> {
+                if (!Objects.equals(own.get(key), given.get(key))) {
+                    value.value(null); // The worker's settings may contain a password.
+                }
+            });
             return SettingAnswers.settings(definition.configKeys(), values).stream()
                     .map(judged -> SettingAnswers.prefixed(prefix, judged))
                     .toList();

@@ -20,14 +20,22 @@ public final class DefaultRegistry {
         return converter.className().equals(AVRO_CONVERTER);
     }
 
-    /** Adds the worker's registry to a converter's settings that name none, and returns whether it did. */
-    static boolean addTo(Map<String, ? super String> settings, Plugin converter, WorkerConfig worker) {
+    /** Adds the worker's registry and its login to a converter's settings that name none. */
+    static void addTo(Map<String, ? super String> settings, Plugin converter, WorkerConfig worker) {
         Object own = settings.get(WorkerConfig.SCHEMA_REGISTRY_URL);
-        boolean lacking = isFor(converter) && (own == null || own.toString().isBlank());
-        if (lacking) {
-            settings.put(WorkerConfig.SCHEMA_REGISTRY_URL, worker.schemaRegistryUrl());
+        if (isFor(converter) && (own == null || own.toString().isBlank())) {
+            settings.remove(WorkerConfig.SCHEMA_REGISTRY_URL);
+            boolean hasOwnLogin = settings.keySet().stream().anyMatch(DefaultRegistry::isLogin);
+            worker.schemaRegistrySettings().forEach((name, value) -> {
+                if (!(hasOwnLogin && isLogin(name))) {
+                    settings.putIfAbsent(name, value);
+                }
+            });
         }
-        return lacking;
+    }
+
+    private static boolean isLogin(String setting) {
+        return setting.contains("basic.auth.") || setting.startsWith("bearer.auth.");
     }
 
     /** Changes a converter's settings so that it registers its schemas in memory only. */

@@ -51,7 +51,7 @@ record JobFactory(
                 config.group().enabled() ? clients.instanceId(owner.task()) : null,
                 config.jobClients(),
                 state,
-                config.schemaRegistryUrl(),
+                config.schemaRegistrySettings(),
                 digests.isEmpty() ? List.of() : code.apply(digests)));
         thread.onAbandon(task::abandon);
         boolean paused = task.setPaused(thread.pauseWanted());

@@ -337,6 +337,21 @@ public final class WorkerConfig {
         return parsed.getString(SCHEMA_REGISTRY_URL);
     }
 
+    /** Returns the settings of a client for that registry. A login in its URL takes the place of the worker's. */
+    public Map<String, String> schemaRegistrySettings() {
+        Map<String, String> settings = new HashMap<>();
+        parsed.originals().forEach((name, value) -> settings.put(name, String.valueOf(value)));
+        boolean inherits = settings.entrySet().stream()
+                .anyMatch(setting -> WorkerKeys.isForRegistry(setting.getKey())
+                        && setting.getValue().matches("SASL_(OAUTHBEARER_)?INHERIT"));
+        settings.keySet().removeIf(name -> !WorkerKeys.isForRegistry(name) && !(inherits && name.startsWith("sasl.")));
+        if (schemaRegistryUrl().contains("@")) {
+            settings.keySet().removeIf(name -> !name.startsWith("schema.registry.ssl."));
+        }
+        settings.put(SCHEMA_REGISTRY_URL, schemaRegistryUrl());
+        return settings;
+    }
+
     /** Has one partition, so that configs are read in the order of writing. */
     public StorageTopic configTopic() {
         return storageTopic("config.storage.", 1);

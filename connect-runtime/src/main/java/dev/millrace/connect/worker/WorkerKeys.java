@@ -84,6 +84,13 @@ final class WorkerKeys {
                 && !UnknownSettings.isForInternalConverter(key);
     }
 
+    /** Returns whether a key is part of the login or the TLS settings for the worker's schema registry. */
+    static boolean isForRegistry(String key) {
+        return key.startsWith("basic.auth.")
+                || key.startsWith("bearer.auth.")
+                || key.startsWith("schema.registry.ssl.");
+    }
+
     /**
      * Warns of the keys that only plugins may read.
      *
@@ -96,7 +103,7 @@ final class WorkerKeys {
         for (String key : settings.keySet()) {
             if (UnknownSettings.isForInternalConverter(key)) {
                 LOG.warn("The worker setting {}", UnknownSettings.internalConverterNote(key));
-            } else if (isForPlugins(key)) {
+            } else if (isForPlugins(key) && !isForRegistry(key)) {
                 Optional<String> near = NearestName.of(key, known);
                 String hint = near.map(name -> ": did you mean \"" + name + "\"?")
                         .orElse(": remove it, or check its spelling.");

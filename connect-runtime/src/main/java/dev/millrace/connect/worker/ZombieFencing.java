@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TaskId;
@@ -11,6 +14,10 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +46,11 @@ record ZombieFencing(WorkerConfig config, WorkerStorage storage, Clients clients
                 pause(thread);
             }
         }
-        initTransactions.run();
+        try {
+            initTransactions.run();
+        } catch (KafkaException e) {
+            throw explain(e, List.of(Clients.transactionalId(config.groupId(), owner.task())));
+        }
         // A newer set may have done its fencing before this producer existed.
         storage.log().readToEndNow(config.configTopic().name());
         while (current(thread) == null) {
@@ -76,6 +87,17 @@ record ZombieFencing(WorkerConfig config, WorkerStorage storage, Clients clients
             Futures.get(
                     Objects.requireNonNullElse(own, admin).fenceProducers(ids).all(),
                     "fence the former tasks of " + connector);
+        } catch (ConnectException e) {
+            throw explain(e, ids);
         }
+    }
+
+    private static KafkaException explain(KafkaException failure, List<String> transactionalIds) {
+        List<Right> rights = transactionalIds.stream()
+                .map(id -> new Right(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, id))
+                .toList();
+        return MissingAclException.of(failure, any -> Login.CONNECTOR.needs(rights))
+                .map(KafkaException.class::cast)
+                .orElse(failure);
     }
 }

@@ -9,6 +9,7 @@ import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.UncaughtExceptionHandler;
+import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.streams.plan.InternalTopics;
@@ -17,11 +18,15 @@ import dev.millrace.streams.plan.TopicLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * The application of a job of either API, not yet started.
@@ -85,7 +90,7 @@ record BuiltJob(
         JobContext context = environment.context(job);
         Topology topology = instance.build(context);
         Map<String, Object> config = environment.config(job);
-        environment.complete(config, context);
+        environment.complete(config, context, KnownKeys.SERDE_PREFIX);
         var application = new StreamsApplication(topology, config);
         application.setUncaughtExceptionHandler(replacingThreads(job.threadReplacementsMax()));
         var topics = new JobTopics(
@@ -110,11 +115,19 @@ record BuiltJob(
                 layout -> JobTopology.of((InternalTopics) layout));
     }
 
-    /** Without a limit on the replacements, a job also waits for its input topics without a limit. */
+    /**
+     * Without a limit on the replacements, a job also waits for its input topics without a limit. A job that the brokers refuse
+     * fails, so that its status has the reason.
+     */
     private static UncaughtExceptionHandler replacingThreads(int replacementsMax) {
         var failures = new AtomicInteger();
-        return error -> replacementsMax < 0 || failures.incrementAndGet() <= replacementsMax
+        return error -> !isRefusal(error) && (replacementsMax < 0 || failures.incrementAndGet() <= replacementsMax)
                 ? UncaughtExceptionHandler.DEFAULT.handle(error)
                 : UncaughtExceptionHandler.Response.SHUTDOWN_CLIENT;
+    }
+
+    private static boolean isRefusal(Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof AuthorizationException || cause instanceof AuthenticationException);
     }
 }

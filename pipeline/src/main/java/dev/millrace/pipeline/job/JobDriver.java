@@ -27,7 +27,10 @@ public interface JobDriver extends AutoCloseable {
         connector.put(AbstractJobConnector.CONFIG_PREFIX + KnownKeys.SCHEMA_REGISTRY_URL, registryUrl);
         JobConfig job = JobConfig.of(connector);
         var environment = new JobEnvironment(
-                "127.0.0.1:0", config -> Map.of(), registryUrl, Path.of(System.getProperty("java.io.tmpdir")));
+                "127.0.0.1:0",
+                config -> Map.of(),
+                Map.of(KnownKeys.SCHEMA_REGISTRY_URL, registryUrl),
+                Path.of(System.getProperty("java.io.tmpdir")));
         JobContext context = environment.context(job);
         Object instance =
                 Class.forName(job.className(), true, classes).getConstructor().newInstance();

@@ -12,17 +12,17 @@ import java.util.function.Function;
  * Completes a job's config for the place where it runs.
  *
  * @param clientSettings returns the client settings that a config lacks
- * @param registryUrl the schema registry of a job that names none
+ * @param registry the address and the login of the schema registry of a job that names none
  */
 record JobEnvironment(
         String bootstrapServers,
         Function<Map<?, ?>, Map<String, String>> clientSettings,
-        String registryUrl,
+        Map<String, String> registry,
         Path stateDir) {
 
     /** For a job that is never started. The serde keeps the schemas of this URL in memory. */
-    static final JobEnvironment NOWHERE =
-            new JobEnvironment("127.0.0.1:0", config -> Map.of(), "mock://check", Path.of("state"));
+    static final JobEnvironment NOWHERE = new JobEnvironment(
+            "127.0.0.1:0", config -> Map.of(), Map.of(KnownKeys.SCHEMA_REGISTRY_URL, "mock://check"), Path.of("state"));
 
     /** Short, so that the other instances soon take over from a killed one. */
     private static final int SESSION_TIMEOUT_MS = 6_000;
@@ -32,7 +32,9 @@ record JobEnvironment(
 
     JobContext context(JobConfig job) {
         Map<String, Object> serdeSettings = KnownKeys.forSerdes(job.config());
-        serdeSettings.putIfAbsent(KnownKeys.SCHEMA_REGISTRY_URL, registryUrl);
+        if (!serdeSettings.containsKey(KnownKeys.SCHEMA_REGISTRY_URL)) {
+            registry.forEach(serdeSettings::putIfAbsent);
+        }
         return new JobContext(job.name(), job.settings(), serdeSettings);
     }
 
@@ -52,11 +54,20 @@ record JobEnvironment(
     /**
      * Adds the client settings, and the registry of the default serdes. Call it after the job has built its topology: the job may have changed
      * the address, or use a registry of its own when the config names none.
+     *
+     * @param serdePrefix the prefix with which the job's library passes settings on to serdes
      */
-    void complete(Map<? super String, Object> config, JobContext context) {
+    void complete(Map<? super String, Object> config, JobContext context, String serdePrefix) {
         config.putAll(clientSettings.apply(config));
-        config.putIfAbsent(
-                KnownKeys.SCHEMA_REGISTRY_URL,
-                context.serdeSettings().getOrDefault(KnownKeys.SCHEMA_REGISTRY_URL, registryUrl));
+        Object url = context.serdeSettings().get(KnownKeys.SCHEMA_REGISTRY_URL);
+        if (url != null
+                && config.putIfAbsent(KnownKeys.SCHEMA_REGISTRY_URL, url) == null
+                && url.equals(registry.get(KnownKeys.SCHEMA_REGISTRY_URL))) {
+            registry.forEach((name, value) -> {
+                if (!config.containsKey(name)) {
+                    config.putIfAbsent(serdePrefix + name, value);
+                }
+            });
+        }
     }
 }

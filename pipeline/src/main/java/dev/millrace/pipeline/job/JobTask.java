@@ -2,6 +2,7 @@ package dev.millrace.pipeline.job;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.job.JobTaskContext;
 import dev.millrace.connect.plugin.ContextClassLoader;
@@ -32,6 +33,7 @@ public final class JobTask extends AbstractJobTask {
     private @Nullable JobTaskContext context;
     private @Nullable URLClassLoader classes;
     private String className = "";
+    private String applicationId = "";
     private boolean paused;
     private boolean finite;
     private @Nullable CompletableFuture<Void> endOfInput;
@@ -51,8 +53,9 @@ public final class JobTask extends AbstractJobTask {
         JobTaskContext worker = requireNonNull(context);
         JobConfig config = JobConfig.of(taskConfig);
         className = config.className();
+        applicationId = config.applicationId();
         var environment = new JobEnvironment(
-                worker.bootstrapServers(), worker::clientSettings, worker.schemaRegistryUrl(), worker.stateDir());
+                worker.bootstrapServers(), worker::clientSettings, worker.schemaRegistrySettings(), worker.stateDir());
         classes = JobClassLoader.of(worker.code());
         // The job's threads inherit the loader.
         try (ContextClassLoader ignored = ContextClassLoader.use(classes)) {
@@ -116,9 +119,12 @@ public final class JobTask extends AbstractJobTask {
         Throwable failure = application().failure();
         if (failure != null) {
             boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
-            throw new ConnectException(
+            var error = new ConnectException(
                     JobFrames.prefix(failure, className) + (explainsItself ? failure.getMessage() : failure.toString()),
                     failure);
+            var rights = new JobRights(
+                    applicationId, requireNonNull(job).inspection().topics());
+            throw MissingAclException.of(error, rights::remedy).orElse(error);
         }
         if (ended) {
             throw new ConnectException("The job's threads have ended: see the worker's log for the cause");

@@ -32,7 +32,7 @@ final class KafkaJobs {
         config.putAll(environment.config(job));
         JobContext context = environment.context(job);
         Topology topology = instance.build(context, config);
-        environment.complete(config, context);
+        environment.complete(config, context, "");
         TopologyDescription description = topology.describe();
         JobTopics topics = topics(description);
         var streams = new MillraceStreams(topology, config);

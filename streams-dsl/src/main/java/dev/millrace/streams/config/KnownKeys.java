@@ -21,7 +21,7 @@ public final class KnownKeys {
     public static final String PRODUCER_PREFIX = "producer.";
     public static final String ADMIN_PREFIX = "admin.";
     public static final String TOPIC_PREFIX = "topic.";
-    private static final String SERDE_PREFIX = "serde.";
+    public static final String SERDE_PREFIX = "serde.";
     public static final String SCHEMA_REGISTRY_URL = "schema.registry.url";
 
     private static final List<String> PREFIXES = List.of(

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,9 @@ record TopicCreation(Admin admin, Map<String, String> optionalConfig) {
                 LOG.info("Topic created: topic={} partitions={}", topic.name(), topic.numPartitions());
             } catch (TopicExistsException madeMeanwhile) {
                 LOG.debug("Topic exists: topic={}", topic.name());
+            } catch (TopicAuthorizationException unnamed) {
+                throw new TopicAuthorizationException(
+                        "Not authorized to create topic " + topic.name(), Set.of(topic.name()));
             } catch (InvalidConfigurationException e) {
                 if (!topic.configs().entrySet().removeAll(optionalConfig.entrySet())) {
                     throw e;

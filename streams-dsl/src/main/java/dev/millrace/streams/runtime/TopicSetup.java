@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -212,6 +213,8 @@ public final class TopicSetup {
                         await(described.getValue()).partitions().size());
             } catch (UnknownTopicOrPartitionException absent) {
                 LOG.debug("Topic is missing: topic={}", described.getKey());
+            } catch (TopicAuthorizationException unnamed) {
+                throw new TopicAuthorizationException(Set.of(described.getKey()));
             }
         }
         return counts;

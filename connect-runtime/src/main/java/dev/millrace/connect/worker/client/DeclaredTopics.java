@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import dev.millrace.connect.deploy.ApplyRequest.Topic;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -50,6 +54,8 @@ public final class DeclaredTopics {
                 missing.add(topic);
                 try {
                     create(topic, true);
+                } catch (MissingAclException e) {
+                    errors.accept(String.valueOf(e.getMessage()));
                 } catch (ConnectException e) {
                     errors.accept(e.getMessage() + "; correct topics." + topic.name() + " in the pipeline");
                 }
@@ -120,10 +126,12 @@ public final class DeclaredTopics {
                     "create it");
         } catch (ConnectException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
-                throw new ConnectException(
+                var failure = new ConnectException(
                         "topic " + topic.name() + " can't be created: "
                                 + (e.getCause() instanceof KafkaException refusal ? refusal : e).getMessage(),
                         e);
+                throw MissingAclException.explain(
+                        failure, Login.WORKER, Right.onTopic(AclOperation.CREATE, topic.name()));
             }
         }
     }

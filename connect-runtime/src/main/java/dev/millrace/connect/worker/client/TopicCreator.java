@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicEnsurer;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -90,9 +94,14 @@ public final class TopicCreator implements TopicEnsurer {
                 admin.describeTopics(topics).topicNameValues();
         Set<String> missing = new LinkedHashSet<>();
         answers.forEach((topic, answer) -> {
-            if (AdminAnswers.find(answer, "Cannot look up topic " + topic, UnknownTopicOrPartitionException.class)
-                    .isEmpty()) {
-                missing.add(topic);
+            try {
+                if (AdminAnswers.find(answer, "Cannot look up topic " + topic, UnknownTopicOrPartitionException.class)
+                        .isEmpty()) {
+                    missing.add(topic);
+                }
+            } catch (ConnectException e) {
+                throw MissingAclException.explain(
+                        e, Login.CONNECTOR, Right.onTopic(AclOperation.WRITE, topic)); // It includes DESCRIBE.
             }
         });
         return missing;
@@ -129,7 +138,10 @@ public final class TopicCreator implements TopicEnsurer {
                 LOG.info("Created topic {} with {} partitions", topic.name(), topic.numPartitions());
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof TopicExistsException)) {
-                    throw AdminAnswers.failure("Cannot create topic " + topic.name(), e);
+                    throw MissingAclException.explain(
+                            AdminAnswers.failure("Cannot create topic " + topic.name(), e),
+                            Login.CONNECTOR,
+                            Right.onTopic(AclOperation.CREATE, topic.name()));
                 }
             }
         }

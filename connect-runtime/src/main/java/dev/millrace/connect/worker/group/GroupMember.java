@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.group;
 
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.group.Announcement;
@@ -8,6 +10,7 @@ import dev.millrace.connect.plan.group.Membership;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +22,9 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -143,6 +148,9 @@ public final class GroupMember implements WorkerGroup {
             consumerSettings.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
             lose("Another worker of group " + groupId
                     + " has the same id: give each its own rest.advertised.host.name or rest.advertised.port");
+        } catch (GroupAuthorizationException e) {
+            lose("Can't join group " + groupId + "; "
+                    + Login.WORKER.needs(List.of(Right.onGroup(AclOperation.READ, groupId))));
         } catch (RuntimeException | OutOfMemoryError e) { // A plugin may have filled the heap.
             lose("Can't join group " + groupId + ": " + e);
         } finally {

@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The worker's services for one instance of a job. Any thread. */
 public record WorkerJobContext(
-        @Nullable String instanceId, JobClients clients, JobState state, String schemaRegistryUrl, List<Path> code)
+        @Nullable String instanceId,
+        JobClients clients,
+        JobState state,
+        Map<String, String> schemaRegistrySettings,
+        List<Path> code)
         implements JobTaskContext {
 
     @Override
@@ -20,6 +24,11 @@ public record WorkerJobContext(
     @Override
     public Map<String, String> clientSettings(Map<?, ?> config) {
         return clients.settings(config);
+    }
+
+    @Override
+    public String schemaRegistryUrl() {
+        return schemaRegistrySettings.getOrDefault("schema.registry.url", "");
     }
 
     @Override

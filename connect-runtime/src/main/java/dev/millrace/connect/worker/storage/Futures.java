@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.storage;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +14,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Waits for the answers of Kafka's clients. */
@@ -33,10 +38,18 @@ public final class Futures {
             Function<ProducerRecord<byte[], byte[]>, Future<RecordMetadata>> send) {
         List<Future<RecordMetadata>> writes = records.stream().map(send).toList();
         return IntStream.range(0, records.size())
-                .mapToObj(index -> get(
-                        writes.get(index),
-                        "write to topic " + records.get(index).topic()))
+                .mapToObj(index -> written(writes.get(index), records.get(index).topic()))
                 .toList();
+    }
+
+    private static RecordMetadata written(Future<RecordMetadata> write, String topic) {
+        try {
+            return get(write, "write to topic " + topic);
+        } catch (ConnectException e) {
+            throw e.getCause() instanceof TopicAuthorizationException
+                    ? MissingAclException.explain(e, Login.WORKER, Right.onTopic(AclOperation.WRITE, topic))
+                    : e;
+        }
     }
 
     /** Waits with its own limit. The futures of Kafka's admin client ignore {@code orTimeout}. */

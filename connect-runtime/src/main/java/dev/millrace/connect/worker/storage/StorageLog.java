@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.storage;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -28,7 +32,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -239,6 +245,9 @@ public final class StorageLog implements AutoCloseable {
                 endReadsToEnd();
             } catch (WakeupException e) {
                 LOG.trace("Woken to look at requests");
+            } catch (TopicAuthorizationException e) {
+                onRefusal(e);
+                waitAfterError();
             } catch (KafkaException e) {
                 LOG.error("Storage topics cannot be read, will try again: {}", e.getMessage(), e);
                 error = e.getMessage();
@@ -250,6 +259,22 @@ public final class StorageLog implements AutoCloseable {
         underWay.forEach(request -> request.done.completeExceptionally(stopping));
         // The consumer has nothing to commit, and would wait for the end of its last fetch.
         consumer.close(CloseOptions.timeout(Duration.ZERO));
+    }
+
+    /** Fails the waiting reads, which would time out without a reason. */
+    private void onRefusal(TopicAuthorizationException refusal) {
+        List<Right> rights = refusal.unauthorizedTopics().stream()
+                .sorted()
+                .map(topic -> Right.onTopic(AclOperation.READ, topic))
+                .toList();
+        ConnectException explained = MissingAclException.of(refusal, any -> Login.WORKER.needs(rights))
+                .orElseThrow();
+        if (!Objects.equals(explained.getMessage(), error)) {
+            LOG.error("Storage topics cannot be read, will try again: {}", explained.getMessage());
+        }
+        error = explained.getMessage();
+        underWay.forEach(read -> read.done.completeExceptionally(explained));
+        underWay.clear();
     }
 
     private void hand(ConsumerRecord<byte[], byte[]> record) {

@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker.storage;
 
+import dev.millrace.connect.access.MissingAclException;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +13,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
@@ -75,7 +79,8 @@ public final class StorageTopics {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return null;
             }
-            throw e;
+            throw MissingAclException.explain(
+                    e, Login.WORKER, Right.onTopic(AclOperation.READ, topic)); // It includes DESCRIBE.
         }
     }
 
@@ -95,7 +100,7 @@ public final class StorageTopics {
             return partitions;
         } catch (ConnectException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
-                throw e;
+                throw MissingAclException.explain(e, Login.WORKER, Right.onTopic(AclOperation.CREATE, wanted.name()));
             }
             LOG.debug("Another worker has just created topic {}", wanted.name());
             TopicDescription present = describe(wanted.name());

@@ -89,7 +89,7 @@ public abstract class PluginThread {
         if (failure == null) {
             failure = Failures.outOfMemory(cause)
                     .map(error -> outOfMemory(error, cause))
-                    .orElse(cause);
+                    .orElseGet(() -> ConnectorRights.explain(cause, plan.config()));
             change(RunState.FAILED);
         }
     }

@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,8 @@ public final class LoginFile {
     public static final String URL = "millrace.url";
 
     public static final LoginFile NONE = new LoginFile(null, Map.of(), null);
+
+    private static final Pattern USER = Pattern.compile("\\susername\\s*=\\s*\"([^\"\\\\]+)\"");
 
     private final @Nullable Path path;
     private final Map<String, String> settings;
@@ -70,6 +74,14 @@ public final class LoginFile {
     /** Returns all settings, with their secrets. */
     public Map<String, String> settings() {
         return settings;
+    }
+
+    /** Returns the name of a login with a password. */
+    public Optional<String> user() {
+        return USER.matcher(settings.getOrDefault(SaslConfigs.SASL_JAAS_CONFIG, ""))
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
     }
 
     public Optional<String> bootstrapServers() {

@@ -1,5 +1,7 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.connect.access.Right;
+import java.util.List;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
@@ -25,6 +27,11 @@ public interface Command {
      * @throws Exception any other error; its message is shown
      */
     int execute(Invocation invocation) throws Exception;
+
+    /** Returns the ACLs that this call needs, for the error if the brokers refuse it. Empty if it can't tell. */
+    default List<Right> neededRights(Invocation invocation) {
+        return List.of();
+    }
 
     /** Returns an option without a value. */
     static Option flag(String name, String description) {

@@ -1,6 +1,8 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.access.LoginFile;
+import dev.millrace.connect.access.MissingAclException.Login;
+import dev.millrace.connect.access.Right;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** The options and arguments of a command, and its output. */
@@ -111,6 +115,22 @@ public final class Invocation {
             login.warning().ifPresent(warning -> progress("warning: " + warning));
         }
         return login;
+    }
+
+    /** Names the rights that the command's login needs, and the commands that grant them. */
+    public String needs(List<Right> rights) {
+        return Optional.ofNullable(login)
+                .flatMap(LoginFile::user)
+                .map(user -> new Login(user, user))
+                .orElse(Login.unnamed("your login"))
+                .needs(rights);
+    }
+
+    /** Returns an operation on each topic or group that the arguments name. */
+    public List<Right> onArguments(AclOperation operation, ResourceType type) {
+        return arguments().stream()
+                .map(name -> new Right(operation, type, name))
+                .toList();
     }
 
     /** Prints a line of progress on standard error. */

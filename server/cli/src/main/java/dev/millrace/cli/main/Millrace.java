@@ -5,7 +5,9 @@ import dev.millrace.cli.command.ErrorLine;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.command.server.WarmUpCommand;
+import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.logging.Logs;
 import java.io.PrintWriter;
@@ -118,7 +120,31 @@ public final class Millrace {
             out.println(VERSION);
             return 0;
         }
-        return command.execute(new Invocation(line, out, err));
+        var invocation = new Invocation(line, out, err);
+        warnOfPasswords(invocation);
+        try {
+            return command.execute(invocation);
+        } catch (RuntimeException e) {
+            throw MissingAclException.of(e, refusal -> invocation.needs(command.neededRights(invocation)))
+                    .map(RuntimeException.class::cast)
+                    .orElse(e);
+        }
+    }
+
+    /** Never repeats the value. */
+    private static void warnOfPasswords(Invocation invocation) {
+        for (String option : List.of("override", "url", "schema-registry-url")) {
+            for (String value : invocation.values(option)) {
+                String[] setting = option.equals("override") ? value.split("=", 2) : new String[] {"", value};
+                if (setting.length == 2
+                        && !LiteralSecrets.BY_NAME
+                                .in(setting[0].strip(), setting[1])
+                                .isEmpty()) {
+                    invocation.progress("warning: --" + (option + " " + setting[0]).strip()
+                            + " has a password, and other users of this machine can read arguments: move it to a file");
+                }
+            }
+        }
     }
 
     private int helpForGroup(String word, List<String> arguments) throws UsageException {

@@ -6,8 +6,12 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.groups.GroupDetails;
+import java.util.List;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace groups describe}: shows one group. */
 public final class GroupsDescribeCommand extends BrokerCommand {
@@ -19,6 +23,11 @@ public final class GroupsDescribeCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.DESCRIBE, ResourceType.GROUP);
     }
 
     @Override

@@ -7,12 +7,15 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.groups.OffsetMove;
 import dev.millrace.console.cluster.groups.Place;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace groups reset}: moves the offsets of a group. */
 public final class GroupsResetCommand extends BrokerCommand {
@@ -24,6 +27,11 @@ public final class GroupsResetCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.READ, ResourceType.GROUP);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.records.Sender;
 import dev.millrace.console.records.format.Codecs;
 import dev.millrace.console.records.format.Draft;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace produce}: sends records to a topic. */
 public final class ProduceCommand extends ResultCommand {
@@ -28,6 +31,11 @@ public final class ProduceCommand extends ResultCommand {
     @Override
     public String arguments() {
         return "TOPIC [VALUE]";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.WRITE, ResourceType.TOPIC).subList(0, 1);
     }
 
     @Override

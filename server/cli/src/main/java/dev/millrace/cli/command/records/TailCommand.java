@@ -2,17 +2,21 @@ package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.records.format.Codecs;
 import dev.millrace.console.records.format.RecordDecoder;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.console.records.read.Scan;
 import dev.millrace.console.records.read.Start;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace tail}: prints the records of a topic. */
 public final class TailCommand implements Command {
@@ -28,6 +32,11 @@ public final class TailCommand implements Command {
     @Override
     public String arguments() {
         return "TOPIC";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.READ, ResourceType.TOPIC);
     }
 
     @Override

@@ -6,11 +6,14 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.topics.TopicChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics configure}: changes the settings of a topic. */
 public final class TopicsConfigureCommand extends BrokerCommand {
@@ -22,6 +25,11 @@ public final class TopicsConfigureCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC);
     }
 
     @Override

@@ -7,10 +7,13 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Cells;
 import dev.millrace.cli.survey.Survey;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.topics.TopicChanges;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics create}: creates a topic. */
 public final class TopicsCreateCommand extends BrokerCommand {
@@ -22,6 +25,11 @@ public final class TopicsCreateCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.CREATE, ResourceType.TOPIC);
     }
 
     @Override

@@ -7,9 +7,12 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.topics.TopicChanges;
 import java.util.List;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics delete}: deletes topics. */
 public final class TopicsDeleteCommand extends BrokerCommand {
@@ -21,6 +24,11 @@ public final class TopicsDeleteCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME...";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return invocation.onArguments(AclOperation.DELETE, ResourceType.TOPIC);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.cluster.Setting;
 import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.topics.PartitionState;
@@ -16,6 +17,8 @@ import dev.millrace.console.cluster.topics.TopicSummary;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics describe}: shows one topic. */
 public final class TopicsDescribeCommand extends BrokerCommand {
@@ -27,6 +30,13 @@ public final class TopicsDescribeCommand extends BrokerCommand {
     @Override
     public String arguments() {
         return "NAME";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
+                .flatMap(operation -> invocation.onArguments(operation, ResourceType.TOPIC).stream())
+                .toList();
     }
 
     @Override
