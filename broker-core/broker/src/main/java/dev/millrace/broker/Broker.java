@@ -1,6 +1,7 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.authorizer.NodeAuthorizer;
+import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.file.FileDisk;
 import dev.millrace.broker.membership.NodeIdentity;
@@ -77,6 +78,10 @@ public final class Broker implements AutoCloseable {
     private final List<Endpoint> advertised;
     private final DataDirectories directories;
     private final NodeThreads threads;
+
+    /** Null without secured listeners. */
+    private final @Nullable DynamicSecurity dynamicSecurity;
+
     private final NodeEnvironment environment;
     private final Supplier<ClusterImage> image;
 
@@ -98,6 +103,7 @@ public final class Broker implements AutoCloseable {
             this.advertised = config.listeners().advertisedFor(network.bind());
             this.directories = register(new DataDirectories(config.directories(), config.metadataLogDir()));
             this.threads = register(new NodeThreads(config.diskThreads(), fatal));
+            this.dynamicSecurity = config.security().secured().isEmpty() ? null : new DynamicSecurity(config.nodeId(), config.security(), tls, threads.diskPool);
             this.environment = new NodeEnvironment(
                     threads::newLoop,
                     config.partitionLoops(),
@@ -168,7 +174,7 @@ public final class Broker implements AutoCloseable {
                 SingleNodeMetadataLog.open(environment.metadataDisk(), loop, threads.diskPool);
         onClose(() -> closeOn(loop, metadataLog));
         Controller controller =
-                new Controller(ClusterImage.empty(clusterId), config.controllerSettings(), Uuid::randomUuid, policies);
+                new Controller(ClusterImage.empty(clusterId), controllerSettings(), Uuid::randomUuid, policies);
         ClusterMetadata metadata = new ClusterMetadata(loop, metadataLog, controller);
         metadata.onLogFailure(
                 cause -> environment.failForDirectory(config.metadataLogDir().toString(), cause.toString()));
@@ -190,6 +196,10 @@ public final class Broker implements AutoCloseable {
                 authorizer));
         accessStore = () -> new AccessStore.Standalone(metadata);
         return metadata::image;
+    }
+
+    private ControllerSettings controllerSettings() {
+        return dynamicSecurity == null ? config.controllerSettings() : config.controllerSettings().with(dynamicSecurity);
     }
 
     private Supplier<ClusterImage> startInCluster() throws IOException {
@@ -252,7 +262,7 @@ public final class Broker implements AutoCloseable {
 
     private CompletableFuture<Void> startBrokerRole(QuorumNode node, CompletableFuture<Void> authorized) {
         ClusterBroker broker =
-                new ClusterBroker(node, newClient(config.security().ofBrokers()));
+                new ClusterBroker(node, newClient(config.security().ofBrokers()), controllerSettings());
         prepare(broker.services);
         ApiHandlers table = broker.handlers(quotas, reporters);
         onClose(broker::close);
@@ -274,6 +284,9 @@ public final class Broker implements AutoCloseable {
         network.readUsersFrom(services.metadata::image);
         services.metadata.subscribe(
                 new DynamicSettings(config, network, quotas, services.partitions, threads.diskPool));
+if (dynamicSecurity != null) {
+services.metadata.subscribe(dynamicSecurity);
+}
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.membership.BrokerLifecycle;
 import dev.millrace.broker.membership.CleanShutdownMarker;
@@ -34,8 +35,9 @@ final class ClusterBroker {
      * Call before the node starts. Blocks on the disks.
      *
      * @param network reaches the other brokers
+     * @param checks for changes of configs, before they go to the controller
      */
-    ClusterBroker(QuorumNode node, PeerNetwork network) {
+    ClusterBroker(QuorumNode node, PeerNetwork network, ControllerSettings checks) {
         this.node = node;
         this.environment = node.entry.environment;
         this.loop = environment.metadataLoop();
@@ -47,7 +49,7 @@ final class ClusterBroker {
                 node.images,
                 controller,
                 session,
-                node.entry.config.controllerSettings(),
+                checks,
                 node.raft::epoch,
                 node.entry.principals);
         services = new BrokerServices(node.entry.config, environment, metadata, brokers);

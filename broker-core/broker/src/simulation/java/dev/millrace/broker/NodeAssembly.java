@@ -91,7 +91,7 @@ public final class NodeAssembly {
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
-        broker = new ClusterBroker(node, entry.network);
+        broker = new ClusterBroker(node, entry.network, entry.config.controllerSettings());
         ApiHandlers handlers = broker.handlers(config.quotas(), new MetricsReporters(config));
         CompletableFuture<Void> active =
                 broker.start(CompletableFuture.completedFuture(null), () -> listener.serve(handlers));

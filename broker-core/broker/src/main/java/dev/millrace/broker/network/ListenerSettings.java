@@ -89,15 +89,30 @@ public final class ListenerSettings {
     Map<String, Object> configs() {
         Map<String, Object> configs = resolved;
         if (configs == null) {
-            configs = resolve();
+            configs = resolve(node);
             resolved = configs;
         }
         return new HashMap<>(configs);
     }
 
-    private Map<String, Object> resolve() {
+    /** Returns {@link #configs()} with the dynamic settings of TLS applied. */
+    Map<String, Object> configs(Map<String, String> dynamic) {
+        Map<String, String> merged = new HashMap<>(node);
+        merged.putAll(tlsSettingsIn(dynamic));
+        return merged.equals(node) ? configs() : resolve(merged);
+    }
+
+    /** Returns the entries that concern this listener's TLS. */
+    Map<String, String> tlsSettingsIn(Map<String, String> settings) {
+        String own = SecuritySettings.prefixOf(name) + "ssl.";
+        Map<String, String> ofTls = new HashMap<>(settings);
+        ofTls.keySet().removeIf(key -> !key.startsWith("ssl.") && !key.startsWith(own));
+        return ofTls;
+    }
+
+    private Map<String, Object> resolve(Map<String, String> written) {
         String prefix = SecuritySettings.prefixOf(name);
-        AbstractConfig parsed = new AbstractConfig(BrokerSecurityConfigs.CONFIG_DEF, node, false);
+        AbstractConfig parsed = new AbstractConfig(BrokerSecurityConfigs.CONFIG_DEF, written, false);
         Map<String, Object> configs = new HashMap<>(parsed.valuesWithPrefixOverride(prefix));
         parsed.originals().forEach((key, value) -> {
             boolean own = key.startsWith(prefix);
@@ -107,7 +122,7 @@ public final class ListenerSettings {
             }
         });
         // As in Kafka, a listener with SASL asks for certificates only if its own setting says so.
-        if (usesSasl() && !node.containsKey(prefix + BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG)) {
+        if (usesSasl() && !written.containsKey(prefix + BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG)) {
             configs.put(BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG, "none");
         }
         return configs;

@@ -1,5 +1,8 @@
 package dev.millrace.broker.network;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.apache.kafka.common.KafkaException;
 import dev.millrace.broker.tls.ReloadingSslFactory;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class TlsListeners implements AutoCloseable {
 
     public static final TlsListeners NONE = new TlsListeners(Set.of(), Set.of(), null);
+
+    private static final Logger LOG = LoggerFactory.getLogger(TlsListeners.class);
 
     private final Map<String, ListenerTls> byName = new TreeMap<>();
 
@@ -48,6 +53,31 @@ public final class TlsListeners implements AutoCloseable {
     @Nullable
     ListenerTls of(@Nullable ListenerSettings listener) {
         return listener == null || !listener.usesTls() ? null : Objects.requireNonNull(byName.get(listener.name()));
+    }
+
+    /**
+     * Checks the stores that a broker's dynamic settings would name. Blocks on the files.
+     *
+     * @throws ConfigException with one line for the user
+     */
+    public void validate(Map<String, String> before, Map<String, String> after) {
+        for (ListenerTls listener : byName.values()) {
+            ListenerSettings settings = listener.settings();
+            if (!settings.tlsSettingsIn(before).equals(settings.tlsSettingsIn(after))) {
+                listener.certificates().validate(settings.configs(after));
+            }
+        }
+    }
+
+    /** Applies a broker's dynamic settings to new connections. Blocks on the files. */
+    public void reconfigure(Map<String, String> dynamic) {
+        byName.forEach((name, listener) -> {
+            try {
+                listener.certificates().reconfigure(listener.settings().configs(dynamic));
+            } catch (KafkaException e) {
+                LOG.warn("Ignoring invalid dynamic settings of TLS: listener={}, reason={}", name, e.getMessage());
+            }
+        });
     }
 
     /** Returns when the certificate of each listener expires. */

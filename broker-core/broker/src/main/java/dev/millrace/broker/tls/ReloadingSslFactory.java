@@ -45,7 +45,6 @@ public final class ReloadingSslFactory implements AutoCloseable {
     private final String label;
     private final ConnectionMode mode;
     private final boolean trustsItself;
-    private final @Nullable String endpointIdentification;
     private final Future<?> polling;
 
     private volatile LoadedStores stores;
@@ -75,7 +74,6 @@ public final class ReloadingSslFactory implements AutoCloseable {
         this.label = label;
         this.mode = mode;
         this.trustsItself = trustsItself;
-        this.endpointIdentification = (String) configs.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
         this.configs = new HashMap<>(configs);
         this.versionsSeen = versions();
         this.versionsTried = versionsSeen;
@@ -101,7 +99,8 @@ public final class ReloadingSslFactory implements AutoCloseable {
 
     /** Returns a client's engine, which verifies the host name unless the settings turn that off. */
     public SSLEngine newClientEngine(String peerHost, int peerPort) {
-        return stores.factory().sslEngineFactory().createClientSslEngine(peerHost, peerPort, endpointIdentification);
+        LoadedStores current = stores;
+        return current.factory().sslEngineFactory().createClientSslEngine(peerHost, peerPort, current.endpointIdentification());
     }
 
     /**

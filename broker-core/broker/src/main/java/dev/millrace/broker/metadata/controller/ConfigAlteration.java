@@ -1,5 +1,6 @@
 package dev.millrace.broker.metadata.controller;
 
+import org.apache.kafka.common.config.ConfigException;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.metadata.command.AlterConfigs;
@@ -124,8 +125,17 @@ public final class ConfigAlteration {
                 BrokerConfigValidator.check(resource.name().isEmpty(), changed, brokers(resource.name()));
                 if (!resource.name().isEmpty()) {
                     settings.cordonedLogDirs().check(image, before, after);
+checkOnBroker(brokerId(resource.name()), before, after);
                 }
             }
+        }
+    }
+
+    private void checkOnBroker(int broker, Map<String, String> before, Map<String, String> after) {
+        try {
+            settings.brokerCheck().check(broker, before, after);
+        } catch (ConfigException e) {
+            throw new InvalidRequestException(e.getMessage(), e);
         }
     }
 

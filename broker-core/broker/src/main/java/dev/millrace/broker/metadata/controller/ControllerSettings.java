@@ -11,15 +11,25 @@ import java.util.Map;
  * @param deleteTopicEnable delete.topic.enable
  * @param brokerConfigs all configs from the configuration file, by Kafka's name
  * @param cordonedLogDirs the log directories that get no new partitions
+ * @param brokerCheck runs last for a change of one broker's configs
  */
 public record ControllerSettings(
         int defaultPartitions,
         short defaultReplicationFactor,
         boolean deleteTopicEnable,
         Map<String, String> brokerConfigs,
-        CordonedLogDirs cordonedLogDirs) {
+        CordonedLogDirs cordonedLogDirs,
+ BrokerConfigCheck brokerCheck) {
 
     /** Kafka's defaults. */
     public static final ControllerSettings DEFAULT =
             new ControllerSettings(1, (short) 1, true, Map.of(), CordonedLogDirs.NONE);
+
+    public ControllerSettings(int defaultPartitions, short defaultReplicationFactor, boolean deleteTopicEnable, Map<String, String> brokerConfigs, CordonedLogDirs cordonedLogDirs) {
+        this(defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, BrokerConfigCheck.NONE);
+    }
+
+    public ControllerSettings with(BrokerConfigCheck check) {
+        return new ControllerSettings(defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check);
+    }
 }

@@ -25,24 +25,26 @@ public record Policies(
     /** @throws ApiException chosen by the policy, usually {@code PolicyViolationException} */
     void check(Supplier<CreateTopicPolicy.RequestMetadata> topic) {
         if (createTopic != null) {
-            validate(createTopic::validate, topic.get());
+            CreateTopicPolicy.RequestMetadata request = topic.get();
+validate(createTopic::validate, request, request);
         }
     }
 
     /** @throws ApiException chosen by the policy, usually {@code PolicyViolationException} */
     void check(AlterConfigPolicy.RequestMetadata changes) {
         if (alterConfig != null) {
-            validate(alterConfig::validate, changes);
+            // The values may be passwords.
+validate(alterConfig::validate, changes, changes.resource());
         }
     }
 
-    private static <T> void validate(Consumer<T> policy, T request) {
+    private static <T> void validate(Consumer<T> policy, T request, Object inLog) {
         try {
             policy.accept(request);
         } catch (ApiException e) {
             throw e;
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("policy failed; request refused: {}", request, e);
+            LOG.error("policy failed; request refused: {}", inLog, e);
             throw new UnknownServerException("The policy failed: " + e + ". See the controller's log.", e);
         }
     }

@@ -1,5 +1,8 @@
 package dev.millrace.broker.request.config;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.SslConfigs;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
@@ -55,6 +58,8 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
             ConfigResource.Type.BROKER_LOGGER,
             ConfigResource.Type.GROUP,
             ConfigResource.Type.CLIENT_METRICS);
+
+    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.(.*)");
 
     private final BrokerContext context;
 
@@ -166,11 +171,17 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
         }
         Set<String> unknown = new TreeSet<>(layers.dynamic().keySet());
         unknown.addAll(layers.dynamicDefault().keySet());
+        layers.fixed().keySet().stream().filter(name -> tlsKey(name) != null).forEach(unknown::add);
         unknown.removeAll(KnownConfigs.broker().keySet());
         for (String name : unknown) {
             ConfigKey rate = KnownConfigs.replicationRates().get(name);
             if (rate != null) {
                 described.add(new Described(rate, brokerValue(rate, layers, onlySet), false, null));
+                continue;
+            }
+            ConfigKey ofListener = tlsKey(name);
+            if (ofListener != null) {
+                described.add(new Described(ofListener, brokerValue(ofListener, layers, onlySet), true, null));
                 continue;
             }
             // An unknown config belongs to a plugin and may be a secret.
@@ -179,6 +190,17 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
             described.add(new Described(key, brokerValue(key, layers, onlySet), true, null, ConfigType.UNKNOWN.id()));
         }
         return described;
+    }
+
+    /** Returns the key of a listener's own setting for its key store or trust store; null for any other name. */
+    private static @Nullable ConfigKey tlsKey(String name) {
+        Matcher prefixed = OF_LISTENER.matcher(name);
+        ConfigKey general = prefixed.matches() && SslConfigs.RECONFIGURABLE_CONFIGS.contains(prefixed.group(1))
+                ? KnownConfigs.broker().get(prefixed.group(1))
+                : null;
+        return general == null
+                ? null
+                : new ConfigKey(name, general.type(), null, general.update(), false, ConfigKey.ANY, List.of());
     }
 
     private static ConfigValue brokerValue(ConfigKey key, BrokerConfigLayers layers, boolean onlySet) {
