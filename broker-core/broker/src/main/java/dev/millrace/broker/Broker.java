@@ -1,7 +1,6 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.authorizer.NodeAuthorizer;
-import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.file.FileDisk;
 import dev.millrace.broker.membership.NodeIdentity;
@@ -9,6 +8,7 @@ import dev.millrace.broker.membership.QuorumDiscovery;
 import dev.millrace.broker.metadata.ClusterMetadata;
 import dev.millrace.broker.metadata.command.RegisterBroker;
 import dev.millrace.broker.metadata.controller.Controller;
+import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.controller.Policies;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
@@ -103,7 +103,9 @@ public final class Broker implements AutoCloseable {
             this.advertised = config.listeners().advertisedFor(network.bind());
             this.directories = register(new DataDirectories(config.directories(), config.metadataLogDir()));
             this.threads = register(new NodeThreads(config.diskThreads(), fatal));
-            this.dynamicSecurity = config.security().secured().isEmpty() ? null : new DynamicSecurity(config.nodeId(), config.security(), tls, threads.diskPool);
+            this.dynamicSecurity = config.security().secured().isEmpty()
+                    ? null
+                    : new DynamicSecurity(config.nodeId(), config.security(), tls, threads.diskPool);
             this.environment = new NodeEnvironment(
                     threads::newLoop,
                     config.partitionLoops(),
@@ -199,7 +201,9 @@ public final class Broker implements AutoCloseable {
     }
 
     private ControllerSettings controllerSettings() {
-        return dynamicSecurity == null ? config.controllerSettings() : config.controllerSettings().with(dynamicSecurity);
+        return dynamicSecurity == null
+                ? config.controllerSettings()
+                : config.controllerSettings().with(dynamicSecurity);
     }
 
     private Supplier<ClusterImage> startInCluster() throws IOException {
@@ -284,9 +288,9 @@ public final class Broker implements AutoCloseable {
         network.readUsersFrom(services.metadata::image);
         services.metadata.subscribe(
                 new DynamicSettings(config, network, quotas, services.partitions, threads.diskPool));
-if (dynamicSecurity != null) {
-services.metadata.subscribe(dynamicSecurity);
-}
+        if (dynamicSecurity != null) {
+            services.metadata.subscribe(dynamicSecurity);
+        }
     }
 
     /**

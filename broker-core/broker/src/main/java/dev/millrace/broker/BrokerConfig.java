@@ -2,6 +2,7 @@ package dev.millrace.broker;
 
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.KnownConfigs;
+import dev.millrace.broker.config.SecuritySettings;
 import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.transaction.TransactionConfig;
@@ -509,8 +510,17 @@ public final class BrokerConfig {
         notices.addAll(settings.pluginNotices());
         notices.addAll(settings.ignoredNotices());
         for (String name : unused) {
-            notices.add("Setting " + name + " has no effect: Millrace does not use this Apache Kafka setting");
+            notices.add("Setting " + name + " has no effect: " + reasonUnused(name));
         }
         return List.copyOf(notices);
+    }
+
+    private static String reasonUnused(String name) {
+        if (AuthorizerPlugin.SETTINGS.contains(name)) {
+            return "authorizer.class.name is not set, so every client may do everything";
+        }
+        return SecuritySettings.isAboutSecurity(name)
+                ? "it applies to none of this node's listeners; see listener.security.protocol.map"
+                : "Millrace does not use this Apache Kafka setting";
     }
 }

@@ -1,9 +1,9 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.membership.BrokerLifecycle;
 import dev.millrace.broker.membership.CleanShutdownMarker;
+import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.partition.Incarnations;
 import dev.millrace.broker.peer.BrokerChannel;
 import dev.millrace.broker.peer.BrokerSession;
@@ -45,13 +45,8 @@ final class ClusterBroker {
         ControllerChannel controller = node.membership.controller();
         BrokerChannel brokers = new BrokerChannel(network, node.images::image, settings.interBrokerListener());
         session = new BrokerSession(loop::nowMs, settings.sessionTimeoutMs());
-        metadata = new QuorumMetadata(
-                node.images,
-                controller,
-                session,
-                checks,
-                node.raft::epoch,
-                node.entry.principals);
+        metadata =
+                new QuorumMetadata(node.images, controller, session, checks, node.raft::epoch, node.entry.principals);
         services = new BrokerServices(node.entry.config, environment, metadata, brokers);
         replication = new Replication(
                 settings,

@@ -43,8 +43,8 @@ final class DynamicSecurity implements BrokerConfigCheck, ImageSubscriber {
         }
         after.forEach((name, value) -> {
             if (security.isUsed(name) && !isAboutStore(name) && !value.equals(before.get(name))) {
-                throw new ConfigException(
-                        name + " can't be changed at runtime: set it in the configuration file and restart the broker.");
+                throw new ConfigException(name
+                        + " can't be changed at runtime: set it in the configuration file and restart the broker.");
             }
         });
         tls.validate(before, after);

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 final class NodeSecurity {
 
     private static final String INTER_BROKER_PROTOCOL = "security.inter.broker.protocol";
+    private static final String PROTOCOL_MAP = "listener.security.protocol.map";
 
     private final List<Endpoint> opened = new ArrayList<>();
     private final Map<String, ListenerSettings> secured = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
     private final Listeners listeners;
-    private final boolean inCluster;
     private final SecuritySettings checked;
 
     /**
@@ -47,7 +47,6 @@ final class NodeSecurity {
             Listeners listeners,
             @Nullable Listeners ofController) {
         this.listeners = listeners;
-        this.inCluster = cluster != null;
         opened.addAll(listeners.bound());
         if (ofController != null && !ofController.equals(listeners)) {
             opened.addAll(ofController.bound());
@@ -61,6 +60,9 @@ final class NodeSecurity {
                 notices.add("Listener " + name + " is " + protocol
                         + ", which secures nothing here: a standalone node does not open its controller listener");
             } else if (cluster != null && name.equals(listeners.ofController().get(0))) {
+                if (!settings.isSet(PROTOCOL_MAP) || !known.containsKey(name)) {
+                    requirePlaintextOnly(name, protocol);
+                }
                 used.put(name, protocol);
             }
         }
@@ -73,6 +75,20 @@ final class NodeSecurity {
                 secured.put(name, new ListenerSettings(name, protocol, peersOf(name, cluster), settings.configured()));
             }
         });
+        opened.stream()
+                .map(Endpoint::listener)
+                .filter(checked::trustsPublicAuthorities)
+                .forEach(name -> notices.add("Listener " + name
+                        + " accepts client certificates of all public authorities: set ssl.truststore.location"));
+    }
+
+    /** The controller listener is plain by default. Beside secured listeners that would be a back door, and Kafka refuses it too. */
+    private void requirePlaintextOnly(String ofController, SecurityProtocol protocol) {
+        if (protocol == SecurityProtocol.PLAINTEXT
+                && opened.stream().anyMatch(listener -> listener.securityProtocol() != protocol)) {
+            throw new ConfigException(PROTOCOL_MAP + " has no " + ofController
+                    + ", but other listeners are secured: add its protocol, such as " + ofController + ":SSL");
+        }
     }
 
     private ListenerSettings.Peers peersOf(String listener, @Nullable ClusterSettings cluster) {
@@ -106,9 +122,7 @@ final class NodeSecurity {
      */
     TlsListeners openTls() {
         return new TlsListeners(
-                secured.values(),
-                opened.stream().map(Endpoint::listener).collect(Collectors.toSet()),
-                inCluster ? listeners.interBroker() : null);
+                secured.values(), opened.stream().map(Endpoint::listener).collect(Collectors.toSet()));
     }
 
     /** Returns the settings for connections to controllers; null if they are plain. */

@@ -32,6 +32,12 @@ class NodeSecurityTest {
                 "listeners=SSL://:1;listener.name.ssl.ssl.client.auth=true | listener.name.ssl.ssl.client.auth=true: expected",
                 "listeners=SSL://:1;listener.name.ssl.ssl.client.aut=required"
                         + " | Unknown setting listener.name.ssl.ssl.client.aut. Did you mean listener.name.ssl.ssl.client.auth?",
+                "listeners=SSL://:1;listener.name.ssl.client.auth=required"
+                        + " | Unknown setting listener.name.ssl.client.auth. Did you mean listener.name.ssl.ssl.client.auth?",
+                "listeners=SSL://:1;principal.builder.class=a.B;ssl.client.aut=required | Unknown setting ssl.client.aut. Did you",
+                "listeners=SASL_SSL://:1;delegation.token.secret.key=k | delegation.token.secret.key is set, but",
+                BROKER
+                        + "listeners=SSL://:1;inter.broker.listener.name=SSL | listener.security.protocol.map has no CONTROLLER",
                 BROKER + "inter.broker.listener.name=PLAINTEXT;security.inter.broker.protocol=SSL"
                         + " | security.inter.broker.protocol=SSL: brokers connect to the listener PLAINTEXT, which is PLAINTEXT",
             })
@@ -55,6 +61,29 @@ class NodeSecurityTest {
                 .singleElement()
                 .asString()
                 .startsWith("Setting " + name + " has no effect");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "listeners=SASL_SSL://:1;ssl.client.auth=required | Setting ssl.client.auth has no effect",
+                "listeners=SSL://:1;ssl.client.auth=required | Listener SSL accepts client certificates of all public"
+            })
+    void reports_a_check_of_certificates_that_is_weaker_than_it_looks(String settings, String notice) {
+        assertThat(parse(settings).notices()).singleElement().asString().startsWith(notice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listeners=SSL://:1, true",
+        "listeners=SSL://:1;ssl.client.auth=requested, true",
+        "listeners=SSL://:1;ssl.client.auth=required;listener.name.ssl.ssl.client.auth=none, true",
+        "listeners=SSL://:1;ssl.client.auth=required, false",
+        "listeners=SASL_PLAINTEXT://:1, false"
+    })
+    void takes_only_sasl_and_required_certificates_for_a_login(String settings, boolean warns) {
+        assertThat(parse(settings).security().exposure().isPresent()).isEqualTo(warns);
     }
 
     @Test

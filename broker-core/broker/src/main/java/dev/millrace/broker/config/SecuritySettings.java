@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecuritySettings {
 
     private static final String LISTENER_PREFIX = "listener.name.";
+    private static final String CLIENT_AUTH = "ssl.client.auth";
     private static final String PRINCIPAL_BUILDER = "principal.builder.class";
     private static final String DEFAULT_PRINCIPAL_BUILDER =
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
@@ -71,7 +72,11 @@ public final class SecuritySettings {
 
     /** Kafka skips a listener's setting with a misspelt name, and the listener runs with the weaker default. */
     private void requireUnderstood(String name, String value, Set<String> known) {
-        if (!name.startsWith(LISTENER_PREFIX) || !isAboutSecurity(name)) {
+        if (!name.startsWith(LISTENER_PREFIX)) {
+            requireKnown("", name);
+            return;
+        }
+        if (!isAboutSecurity(name)) {
             return;
         }
         String prefix = known.stream()
@@ -88,20 +93,34 @@ public final class SecuritySettings {
             } catch (ConfigException e) {
                 throw new ConfigException(prefix + e.getMessage());
             }
-        } else if (general.startsWith("ssl.") && valueOf(prefix, "ssl.engine.factory.class") == null) {
-            throw new ConfigException("Unknown setting " + name
-                    + NearestName.of(general, KnownConfigs.broker().keySet())
+        } else if (KnownConfigs.broker().containsKey("ssl." + general)) {
+            throw new ConfigException("Unknown setting " + name + ". Did you mean " + prefix + "ssl." + general + "?");
+        }
+        requireKnown(prefix, general);
+    }
+
+    /** Other plugins can't excuse an unknown setting of TLS. */
+    private void requireKnown(String prefix, String name) {
+        if (name.startsWith("ssl.") && !KnownConfigs.broker().containsKey(name) && !hasEngineFactory()) {
+            throw new ConfigException("Unknown setting " + prefix + name
+                    + NearestName.of(name, KnownConfigs.broker().keySet())
                             .map(near -> ". Did you mean " + prefix + near + "?")
                             .orElse(": remove it, or correct its name"));
         }
     }
 
-    private static boolean isAboutSecurity(String prefixed) {
-        String rest = prefixed.substring(prefixed.indexOf('.', LISTENER_PREFIX.length()) + 1);
-        return rest.contains("ssl.")
-                || rest.contains("sasl.")
-                || rest.endsWith(PRINCIPAL_BUILDER)
-                || rest.endsWith("connections.max.reauth.ms");
+    private boolean hasEngineFactory() {
+        return settings.configured().keySet().stream().anyMatch(name -> name.endsWith("ssl.engine.factory.class"));
+    }
+
+    /** Returns whether the name, with any prefix, is a setting of TLS or of logins. */
+    public static boolean isAboutSecurity(String name) {
+        String general = name.replaceFirst("^listener\\.name\\.[^.]+\\.", "");
+        return general.contains("ssl.")
+                || general.contains("sasl.")
+                || general.endsWith(PRINCIPAL_BUILDER)
+                || general.endsWith("connections.max.reauth.ms")
+                || KnownConfigs.broker().containsKey("ssl." + general);
     }
 
     private @Nullable String valueOf(String prefix, String name) {
@@ -119,8 +138,19 @@ public final class SecuritySettings {
     /** Returns whether the listener admits only clients with a password, a token or a certificate. */
     public boolean requiresLogin(String listener) {
         SecurityProtocol protocol = listeners.getOrDefault(listener, SecurityProtocol.PLAINTEXT);
-        return usesSasl(protocol)
-                || (usesTls(protocol) && "required".equals(valueOf(prefixOf(listener), "ssl.client.auth")));
+        return usesSasl(protocol) || (usesTls(protocol) && "required".equals(valueOf(prefixOf(listener), CLIENT_AUTH)));
+    }
+
+    /** Returns whether the listener takes a certificate of any public authority for a login. */
+    public boolean trustsPublicAuthorities(String listener) {
+        String prefix = prefixOf(listener);
+        String clientAuth = valueOf(prefix, CLIENT_AUTH);
+        return listeners.get(listener) == SecurityProtocol.SSL
+                && clientAuth != null
+                && !clientAuth.equals("none")
+                && valueOf(prefix, "ssl.truststore.location") == null
+                && valueOf(prefix, "ssl.truststore.certificates") == null
+                && !hasEngineFactory();
     }
 
     /** Returns whether a listener reads the setting. */
@@ -130,7 +160,9 @@ public final class SecuritySettings {
             boolean own = name.startsWith(prefix);
             return (own || !name.startsWith(LISTENER_PREFIX))
                     && isSecured(listener.getKey())
-                    && isUsedWith(listener.getValue(), own ? name.substring(prefix.length()) : name);
+                    && isUsedWith(listener.getValue(), own ? name.substring(prefix.length()) : name)
+                    // Beside SASL, only the listener's own setting asks for certificates.
+                    && !(name.equals(CLIENT_AUTH) && usesSasl(listener.getValue()));
         });
     }
 

@@ -25,6 +25,9 @@ final class FrameReader {
     private static final int FIRST_ALLOCATION_BYTES_MIN = 1 << 10;
     private static final int FREE_MEMORY_PARTS = 16;
 
+    /** The first two bytes that a TLS client sends. */
+    private static final int TLS_HANDSHAKE = 0x1603;
+
     static final String REQUEST_LIMIT = "socket.request.max.bytes or the memory for requests";
 
     private final ByteBufAllocator allocator;
@@ -142,6 +145,10 @@ final class FrameReader {
         }
         // Checked on every call: next() can be called again before the connection closes.
         if (sizeBytesRead == Integer.BYTES && (size < 0 || size > frameBytesMax)) {
+            if (size >>> Short.SIZE == TLS_HANDSHAKE) {
+                throw new InvalidRequestException(
+                        "the client speaks TLS, but the listener does not; check its security.protocol");
+            }
             throw new InvalidRequestException(
                     "a request of " + size + " bytes exceeds the limit of " + frameBytesMax + ", set by " + limitName);
         }

@@ -66,6 +66,10 @@ public final class ListenerSettings {
         return SecuritySettings.usesSasl(protocol);
     }
 
+    boolean isForBrokers() {
+        return peers == Peers.BROKERS;
+    }
+
     boolean isForNodes() {
         return peers != Peers.NONE;
     }

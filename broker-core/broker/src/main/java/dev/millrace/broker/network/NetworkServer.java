@@ -163,6 +163,11 @@ public final class NetworkServer implements AutoCloseable {
         return new PeerClient(clientId, security, tls.of(security), loops, allocator, fatal);
     }
 
+    /** For tests of the memory limits. */
+    Connections connections() {
+        return connections;
+    }
+
     /** Returns the number of open connections by listener. */
     public Map<String, Integer> connectionCounts() {
         Map<String, Integer> counts = new LinkedHashMap<>();

@@ -1,8 +1,5 @@
 package dev.millrace.broker.network;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.kafka.common.KafkaException;
 import dev.millrace.broker.tls.ReloadingSslFactory;
 import java.time.Instant;
 import java.util.Collection;
@@ -10,14 +7,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ConnectionMode;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Owns the certificates of all listeners that a node opens or connects to. Any thread. */
 public final class TlsListeners implements AutoCloseable {
 
-    public static final TlsListeners NONE = new TlsListeners(Set.of(), Set.of(), null);
+    public static final TlsListeners NONE = new TlsListeners(Set.of(), Set.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsListeners.class);
 
@@ -27,10 +27,9 @@ public final class TlsListeners implements AutoCloseable {
      * Reads the key stores and trust stores, and tries the principal builders.
      *
      * @param opened the names of the listeners that this node serves
-     * @param interBroker the listener on which this node and other brokers connect to each other; null if there is none
      * @throws ConfigException with one line for the user
      */
-    public TlsListeners(Collection<ListenerSettings> secured, Set<String> opened, @Nullable String interBroker) {
+    public TlsListeners(Collection<ListenerSettings> secured, Set<String> opened) {
         try {
             for (ListenerSettings listener : secured) {
                 listener.checkPrincipalBuilder();
@@ -39,7 +38,7 @@ public final class TlsListeners implements AutoCloseable {
                             "listener " + listener.name(),
                             opened.contains(listener.name()) ? ConnectionMode.SERVER : ConnectionMode.CLIENT,
                             listener.configs(),
-                            listener.name().equals(interBroker));
+                            listener.isForBrokers());
                     byName.put(listener.name(), new ListenerTls(listener, certificates));
                 }
             }

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param firstToExpire of the own certificate and its issuers; null without a key store
  * @param endpointIdentification how a client verifies the host name; null or empty if it does not
  */
-record LoadedStores(SslFactory factory, @Nullable X509Certificate firstToExpire, @Nullable String endpointIdentification) {
+record LoadedStores(
+        SslFactory factory,
+        @Nullable X509Certificate firstToExpire,
+        @Nullable String endpointIdentification) {
 
     /**
      * Reads the stores.
@@ -42,7 +45,8 @@ record LoadedStores(SslFactory factory, @Nullable X509Certificate firstToExpire,
             factory.configure(new HashMap<>(configs));
             // Unknown protocols and cipher suites fail only here.
             factory.createSslEngine("", 0);
-            loaded = new LoadedStores(factory, checkKeys(mode, factory.sslEngineFactory(), configs, now), (String) configs.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG));
+            loaded = new LoadedStores(factory, checkKeys(mode, factory.sslEngineFactory(), configs, now), (String)
+                    configs.get(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG));
         } catch (ConfigException e) {
             throw e;
         } catch (GeneralSecurityException | RuntimeException e) {

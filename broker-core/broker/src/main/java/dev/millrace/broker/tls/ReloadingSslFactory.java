@@ -100,7 +100,9 @@ public final class ReloadingSslFactory implements AutoCloseable {
     /** Returns a client's engine, which verifies the host name unless the settings turn that off. */
     public SSLEngine newClientEngine(String peerHost, int peerPort) {
         LoadedStores current = stores;
-        return current.factory().sslEngineFactory().createClientSslEngine(peerHost, peerPort, current.endpointIdentification());
+        return current.factory()
+                .sslEngineFactory()
+                .createClientSslEngine(peerHost, peerPort, current.endpointIdentification());
     }
 
     /**

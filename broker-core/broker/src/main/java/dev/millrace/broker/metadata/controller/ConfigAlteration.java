@@ -1,6 +1,5 @@
 package dev.millrace.broker.metadata.controller;
 
-import org.apache.kafka.common.config.ConfigException;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.metadata.command.AlterConfigs;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -125,7 +125,7 @@ public final class ConfigAlteration {
                 BrokerConfigValidator.check(resource.name().isEmpty(), changed, brokers(resource.name()));
                 if (!resource.name().isEmpty()) {
                     settings.cordonedLogDirs().check(image, before, after);
-checkOnBroker(brokerId(resource.name()), before, after);
+                    checkOnBroker(brokerId(resource.name()), before, after);
                 }
             }
         }

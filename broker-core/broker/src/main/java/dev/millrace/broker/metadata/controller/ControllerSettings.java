@@ -19,17 +19,29 @@ public record ControllerSettings(
         boolean deleteTopicEnable,
         Map<String, String> brokerConfigs,
         CordonedLogDirs cordonedLogDirs,
- BrokerConfigCheck brokerCheck) {
+        BrokerConfigCheck brokerCheck) {
 
     /** Kafka's defaults. */
     public static final ControllerSettings DEFAULT =
             new ControllerSettings(1, (short) 1, true, Map.of(), CordonedLogDirs.NONE);
 
-    public ControllerSettings(int defaultPartitions, short defaultReplicationFactor, boolean deleteTopicEnable, Map<String, String> brokerConfigs, CordonedLogDirs cordonedLogDirs) {
-        this(defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, BrokerConfigCheck.NONE);
+    public ControllerSettings(
+            int defaultPartitions,
+            short defaultReplicationFactor,
+            boolean deleteTopicEnable,
+            Map<String, String> brokerConfigs,
+            CordonedLogDirs cordonedLogDirs) {
+        this(
+                defaultPartitions,
+                defaultReplicationFactor,
+                deleteTopicEnable,
+                brokerConfigs,
+                cordonedLogDirs,
+                BrokerConfigCheck.NONE);
     }
 
     public ControllerSettings with(BrokerConfigCheck check) {
-        return new ControllerSettings(defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check);
+        return new ControllerSettings(
+                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check);
     }
 }

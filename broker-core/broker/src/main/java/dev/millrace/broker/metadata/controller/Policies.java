@@ -26,7 +26,7 @@ public record Policies(
     void check(Supplier<CreateTopicPolicy.RequestMetadata> topic) {
         if (createTopic != null) {
             CreateTopicPolicy.RequestMetadata request = topic.get();
-validate(createTopic::validate, request, request);
+            validate(createTopic::validate, request, request);
         }
     }
 
@@ -34,7 +34,7 @@ validate(createTopic::validate, request, request);
     void check(AlterConfigPolicy.RequestMetadata changes) {
         if (alterConfig != null) {
             // The values may be passwords.
-validate(alterConfig::validate, changes, changes.resource());
+            validate(alterConfig::validate, changes, changes.resource());
         }
     }
 
