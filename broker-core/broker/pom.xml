@@ -79,10 +79,6 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-base</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
     <!-- Kafka's OAUTHBEARER classes verify signatures with it. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

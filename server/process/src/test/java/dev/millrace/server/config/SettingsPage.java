@@ -4,6 +4,7 @@ import dev.millrace.broker.BrokerConfig;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.ConfigKey;
 import dev.millrace.broker.config.KnownConfigs;
+import dev.millrace.broker.config.SecuritySettings;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.streams.config.Settings;
 import java.util.Collection;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /** Writes docs/settings.md from the definitions in the code. */
@@ -34,6 +36,12 @@ final class SettingsPage {
             "127.0.0.1:9093",
             "controller.quorum.auto.join.enable",
             "true");
+
+    private static final Map<String, String> SECURED = Map.of(
+            "listeners",
+            "SSL://127.0.0.1:9092,SASL_SSL://127.0.0.1:9094",
+            "authorizer.class.name",
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
     private final StringBuilder page = new StringBuilder();
 
@@ -97,7 +105,7 @@ final class SettingsPage {
         defaults.putAll(ClusterSettings.DEFAULTS);
         Set<String> withoutEffect = new TreeSet<>();
         for (ConfigKey key : KnownConfigs.broker().values()) {
-            if (!hasEffect(key, Map.of()) && !hasEffect(key, IN_CLUSTER)) {
+            if (!hasEffect(key, Map.of()) && !hasEffect(key, IN_CLUSTER) && !hasEffect(key, SECURED)) {
                 withoutEffect.add(key.name());
             }
         }
@@ -116,12 +124,17 @@ final class SettingsPage {
                 row(
                         "`" + key.name() + "`",
                         value(defaults.getOrDefault(key.name(), key.defaultValue())),
-                        changes(key.update()));
+                        isFixed(key) ? "" : changes(key.update()));
             }
         }
         page.append("\nAccepted, so that Apache Kafka's files can be used, and without effect here: ")
                 .append(withoutEffect.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", ")))
                 .append(".\n");
+    }
+
+    /** Of a listener's security, only the key store and the trust store can change. */
+    private static boolean isFixed(ConfigKey key) {
+        return SecuritySettings.isAboutSecurity(key.name()) && !SslConfigs.RECONFIGURABLE_CONFIGS.contains(key.name());
     }
 
     /** Asks the broker's own check, which names settings without effect. */
@@ -133,7 +146,8 @@ final class SettingsPage {
             return BrokerConfig.parse(settings).notices().stream()
                     .noneMatch(notice -> notice.startsWith("Setting " + key.name() + " has no effect"));
         } catch (ConfigException e) {
-            return true; // A wrong value matters only where the setting has an effect.
+            // A wrong value matters only where the setting has an effect, unless the node refuses every value.
+            return !e.getMessage().startsWith(key.name() + " is set, but");
         }
     }
 
