@@ -1,5 +1,7 @@
 package dev.millrace.broker.bench;
 
+import java.util.HashMap;
+import dev.millrace.testing.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,13 +23,15 @@ final class BenchmarkBroker implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final String name;
-    private final String bootstrapServers;
+    private final Map<String, Object> clientSettings;
     private final Path folder;
     private final Process process;
 
-    private BenchmarkBroker(String name, int port, Path folder, List<String> command) throws IOException {
+    private BenchmarkBroker(String name, int port, boolean tls, Path folder, List<String> command) throws IOException {
         this.name = name;
-        this.bootstrapServers = "127.0.0.1:" + port;
+        this.clientSettings = new HashMap<>(tls ? certificates() : Map.of());
+        clientSettings.put("bootstrap.servers", "127.0.0.1:" + port);
+        clientSettings.put("security.protocol", tls ? "SSL" : "PLAINTEXT");
         this.folder = folder;
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -36,24 +40,24 @@ final class BenchmarkBroker implements AutoCloseable {
     }
 
     /** Starts Millrace as {@code bin/millrace} does. */
-    static BenchmarkBroker millrace() throws Exception {
+    static BenchmarkBroker millrace(boolean tls) throws Exception {
         int port = freePort();
         Path folder = Files.createTempDirectory("millrace-bench");
+        Path settings = Files.write(folder.resolve("server.properties"), List.of(
+                "listeners=CLIENTS://127.0.0.1:" + port, "log.dirs=" + folder.resolve("data"), "group.initial.rebalance.delay.ms=0", security(tls)));
         var broker = new BenchmarkBroker(
                 "millrace",
-                port,
-                folder,
+port, tls, folder,
                 java(
                         List.of("-XX:+UseSerialGC", "-Xms8m", "-Xmx512m", "-XX:ReservedCodeCacheSize=64m"),
                         BrokerMain.class.getName(),
-                        Integer.toString(port),
-                        folder.resolve("data").toString()));
+                        settings.toString()));
         broker.awaitReady();
         return broker;
     }
 
     /** Starts Apache Kafka with the JVM options, heap and settings of its own scripts, after formatting its storage. */
-    static BenchmarkBroker kafka() throws Exception {
+    static BenchmarkBroker kafka(boolean tls) throws Exception {
         int port = freePort();
         int controllerPort = freePort();
         Path folder = Files.createTempDirectory("kafka-bench");
@@ -63,13 +67,12 @@ final class BenchmarkBroker implements AutoCloseable {
                         "process.roles=broker,controller",
                         "node.id=1",
                         "controller.quorum.voters=1@127.0.0.1:" + controllerPort,
-                        "listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort,
+                        "listeners=CLIENTS://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort,
                         "controller.listener.names=CONTROLLER",
                         "log.dirs=" + folder.resolve("data"),
                         "offsets.topic.replication.factor=1",
                         "transaction.state.log.replication.factor=1",
-                        "transaction.state.log.min.isr=1",
-                        "group.initial.rebalance.delay.ms=0"));
+                        "transaction.state.log.min.isr=1", "group.initial.rebalance.delay.ms=0", security(tls)));
         var format = new ProcessBuilder(java(
                         List.of("-Xmx256m"),
                         "kafka.tools.StorageTool",
@@ -92,9 +95,25 @@ final class BenchmarkBroker implements AutoCloseable {
                 "-XX:+ExplicitGCInvokesConcurrent",
                 "-Xms1g",
                 "-Xmx1g");
-        var broker = new BenchmarkBroker("kafka", port, folder, java(options, "kafka.Kafka", settings.toString()));
+        var broker = new BenchmarkBroker("kafka", port, tls, folder, java(options, "kafka.Kafka", settings.toString()));
         broker.awaitReady();
         return broker;
+    }
+
+    private static Map<String, String> certificates() {
+        return TestAuthority.TRUSTED.issue("CN=node").settings();
+    }
+
+    /** Returns the lines that give the listener its protocol: mutual TLS or none. */
+    private static String security(boolean tls) {
+        List<String> lines = new ArrayList<>(List.of(
+                "inter.broker.listener.name=CLIENTS",
+                "listener.security.protocol.map=CONTROLLER:PLAINTEXT,CLIENTS:" + (tls ? "SSL" : "PLAINTEXT")));
+        if (tls) {
+            lines.add("ssl.client.auth=required");
+            certificates().forEach((name, value) -> lines.add(name + "=" + value));
+        }
+        return String.join("\n", lines);
     }
 
     private static int freePort() throws IOException {
@@ -114,7 +133,7 @@ final class BenchmarkBroker implements AutoCloseable {
 
     private void awaitReady() throws Exception {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+        try (var admin = Admin.create(clientSettings)) {
             while (true) {
                 try {
                     admin.describeCluster().nodes().get(1, TimeUnit.SECONDS);
@@ -134,8 +153,11 @@ final class BenchmarkBroker implements AutoCloseable {
         return name;
     }
 
-    String bootstrapServers() {
-        return bootstrapServers;
+    /** Returns a client's own settings, with those that reach this broker. */
+    Map<String, Object> clientSettings(Map<String, ?> own) {
+        Map<String, Object> all = new HashMap<>(clientSettings);
+        all.putAll(own);
+        return all;
     }
 
     /** Returns the CPU time of the process since its start. */

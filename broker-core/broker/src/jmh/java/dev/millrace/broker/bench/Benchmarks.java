@@ -11,22 +11,23 @@ import org.openjdk.jmh.runner.options.TimeValue;
 /** Runs the benchmarks: {@code [pieces|whole] [--quick]}. */
 public final class Benchmarks {
 
-    private static final Set<String> KNOWN = Set.of("pieces", "whole", "--quick");
+    private static final Set<String> KNOWN = Set.of("pieces", "whole", "--quick", "--tls");
 
     private Benchmarks() {}
 
     public static void main(String[] arguments) throws Exception {
         Set<String> asked = new LinkedHashSet<>(Arrays.asList(arguments));
         if (!KNOWN.containsAll(asked)) {
-            System.err.println("usage: run [pieces|whole] [--quick]");
+            System.err.println("usage: run [pieces|whole] [--quick] [--tls]");
             System.exit(2);
         }
         boolean quick = asked.remove("--quick");
+        boolean tls = asked.remove("--tls");
         if (asked.isEmpty() || asked.contains("pieces")) {
             pieces(quick);
         }
         if (asked.isEmpty() || asked.contains("whole")) {
-            new KafkaComparison(quick).run();
+            new KafkaComparison(quick, tls).run();
         }
     }
 

@@ -26,17 +26,19 @@ final class KafkaComparison {
     private static final int LEADER_ATTEMPTS_MAX = 100;
 
     private final boolean quick;
+    private final boolean tls;
     private final PrintStream out = System.out;
     private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
     private int topics;
 
-    KafkaComparison(boolean quick) {
+    KafkaComparison(boolean quick, boolean tls) {
+ this.tls = tls;
         this.quick = quick;
     }
 
     void run() throws Exception {
-        try (var kafka = BenchmarkBroker.kafka();
-                var millrace = BenchmarkBroker.millrace()) {
+        try (var kafka = BenchmarkBroker.kafka(tls);
+                var millrace = BenchmarkBroker.millrace(tls)) {
             List<BenchmarkBroker> brokers = List.of(kafka, millrace);
             for (BenchmarkBroker broker : brokers) {
                 add("RSS after start, MB", broker, broker.residentMegabytes());
@@ -64,7 +66,7 @@ final class KafkaComparison {
         for (int rate : new int[] {1000, 10_000}) {
             String topic = topic(broker, 1);
             Histogram latency =
-                    OpenLoopLatency.measure(broker.bootstrapServers(), topic, rate, Duration.ofSeconds(quick ? 3 : 10));
+                    OpenLoopLatency.measure(broker, topic, rate, Duration.ofSeconds(quick ? 3 : 10));
             for (double percentile : new double[] {50, 99, 99.9}) {
                 add(
                         String.format(Locale.ROOT, "latency at %,d/s, p%s, ms", rate, number(percentile)),
@@ -90,7 +92,7 @@ final class KafkaComparison {
 
     private String topic(BenchmarkBroker broker, int partitions) throws Exception {
         String topic = "bench-" + topics++;
-        try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+        try (var admin = Admin.create(broker.clientSettings(Map.of()))) {
             admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1)))
                     .all()
                     .get();
@@ -120,7 +122,7 @@ final class KafkaComparison {
     }
 
     private static void remove(BenchmarkBroker broker, String topic) throws Exception {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+        try (var admin = Admin.create(broker.clientSettings(Map.of()))) {
             admin.deleteTopics(List.of(topic)).all().get();
         }
     }

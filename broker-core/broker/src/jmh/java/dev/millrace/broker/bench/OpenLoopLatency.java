@@ -32,14 +32,14 @@ final class OpenLoopLatency {
      * @param topic an empty topic with one partition
      * @return microseconds, one value per record
      */
-    static Histogram measure(String bootstrapServers, String topic, int recordsPerSecond, Duration time)
+    static Histogram measure(BenchmarkBroker broker, String topic, int recordsPerSecond, Duration time)
             throws Exception {
         int records = Math.toIntExact(recordsPerSecond * time.toSeconds());
         int warmUp = records / 5;
         var histogram = new Histogram(3);
         var executor = Executors.newSingleThreadExecutor();
-        try (var consumer = consumer(bootstrapServers, topic);
-                var producer = producer(bootstrapServers)) {
+        try (var consumer = consumer(broker, topic);
+                var producer = producer(broker)) {
             Future<?> sent = executor.submit(send(producer, topic, recordsPerSecond, warmUp + records));
             for (int received = 0; received < warmUp + records; ) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(5))) {
@@ -74,9 +74,9 @@ final class OpenLoopLatency {
         };
     }
 
-    private static KafkaConsumer<byte[], byte[]> consumer(String bootstrapServers, String topic) {
+    private static KafkaConsumer<byte[], byte[]> consumer(BenchmarkBroker broker, String topic) {
         var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", bootstrapServers),
+                broker.clientSettings(Map.of()),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
         var partition = new TopicPartition(topic, 0);
@@ -86,9 +86,9 @@ final class OpenLoopLatency {
         return consumer;
     }
 
-    private static KafkaProducer<byte[], byte[]> producer(String bootstrapServers) {
+    private static KafkaProducer<byte[], byte[]> producer(BenchmarkBroker broker) {
         return new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrapServers, "acks", "all", "linger.ms", "0"),
+                broker.clientSettings(Map.of("acks", "all", "linger.ms", "0")),
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
     }

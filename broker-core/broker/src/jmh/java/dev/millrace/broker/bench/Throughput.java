@@ -23,9 +23,7 @@ final class Throughput {
     static Figures produce(
             BenchmarkBroker broker, String topic, int records, int valueBytes, int batchBytes, int lingerMs)
             throws Exception {
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers",
-                broker.bootstrapServers(),
+        Map<String, Object> settings = broker.clientSettings(Map.of(
                 "acks",
                 "all",
                 "batch.size",
@@ -33,7 +31,7 @@ final class Throughput {
                 "linger.ms",
                 lingerMs,
                 "buffer.memory",
-                64 << 20);
+                64 << 20));
         var failure = new AtomicReference<Exception>();
         byte[] value = new byte[valueBytes];
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -55,7 +53,7 @@ final class Throughput {
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
         try (var consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", broker.bootstrapServers()),
+                broker.clientSettings(Map.of()),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer())) {
             consumer.assign(all);

@@ -44,13 +44,9 @@ final class ListenerTls implements AutoCloseable {
     private final Map<String, Long> warnedAtNanos = new ConcurrentHashMap<>();
 
     ListenerTls(ListenerSettings settings, ReloadingSslFactory certificates) {
-        this(settings, certificates, (int) (Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HANDSHAKE));
-    }
-
-    ListenerTls(ListenerSettings settings, ReloadingSslFactory certificates, int handshakesMax) {
         this.settings = settings;
         this.certificates = certificates;
-        this.handshakesMax = handshakesMax;
+        this.handshakesMax = (int) (Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HANDSHAKE);
         this.handshakePlaces = new Semaphore(handshakesMax);
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         // A connection queues one task at a time. After close, its deadline or its loop ends it.

@@ -132,6 +132,9 @@ final class TlsOutput {
                 if (!record.hasRemaining()) {
                     throw new SSLException("the TLS session has ended");
                 }
+                if (records.writableBytes() < record.remaining()) {
+                    AllocationFailedException.allocate(() -> records.ensureWritable(record.remaining()));
+                }
                 records.writeBytes(record);
             }
             return records;

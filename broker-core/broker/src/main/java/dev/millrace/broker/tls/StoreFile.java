@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -20,8 +21,9 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  *
  * @param prefix the beginning of the store's settings: {@code ssl.keystore.} or {@code ssl.truststore.}
  */
-record StoreFile(String prefix, Path path, boolean isPem) {
+record StoreFile(String prefix, String path, boolean isPem) {
 
+    private static final int BYTES_MAX = 8 << 20;
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
 
@@ -31,7 +33,7 @@ record StoreFile(String prefix, Path path, boolean isPem) {
         for (String prefix : List.of("ssl.keystore.", "ssl.truststore.")) {
             if (configs.get(prefix + "location") instanceof String location) {
                 boolean isPem = DefaultSslEngineFactory.PEM_TYPE.equals(configs.get(prefix + "type"));
-                files.add(new StoreFile(prefix, Path.of(location), isPem));
+                files.add(new StoreFile(prefix, location, isPem));
             }
         }
         return files;
@@ -40,9 +42,9 @@ record StoreFile(String prefix, Path path, boolean isPem) {
     /** Returns a text that changes when the file, or the file behind a link, is written, replaced or removed. */
     String version() {
         try {
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            BasicFileAttributes file = Files.readAttributes(Path.of(path), BasicFileAttributes.class);
             return file.fileKey() + " " + file.size() + " " + file.lastModifiedTime();
-        } catch (IOException e) {
+        } catch (IOException | InvalidPathException e) {
             return e.toString();
         }
     }
@@ -85,8 +87,12 @@ record StoreFile(String prefix, Path path, boolean isPem) {
 
     private String read() {
         try {
-            return Files.readString(path, ISO_8859_1);
-        } catch (NoSuchFileException e) {
+            BasicFileAttributes file = Files.readAttributes(Path.of(path), BasicFileAttributes.class);
+            if (!file.isRegularFile() || file.size() > BYTES_MAX) {
+                throw refused("expected a regular file of at most " + BYTES_MAX + " bytes");
+            }
+            return Files.readString(Path.of(path), ISO_8859_1);
+        } catch (NoSuchFileException | InvalidPathException e) {
             throw refused("there is no such file; correct the path");
         } catch (AccessDeniedException e) {
             throw refused("the user of this process may not read the file; change its owner");

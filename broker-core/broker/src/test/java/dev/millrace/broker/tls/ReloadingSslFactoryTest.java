@@ -114,6 +114,8 @@ class ReloadingSslFactoryTest {
         return Stream.of(
                 arguments("ssl.keystore.location is not set", Map.of()),
                 arguments("gone.pem: there is no such file", pem(folder.resolve("gone.pem"))),
+                arguments("there is no such file", with(pem(folder), "ssl.keystore.location", "a\0b")),
+                arguments("expected a regular file", pem(folder)),
                 arguments("ssl.keystore.password is wrong", store("PKCS12", NODE.keyStore(), "hunter2")),
                 arguments("ssl.key.password is wrong", with(pkcs12, "ssl.key.password", "hunter2")),
                 arguments(

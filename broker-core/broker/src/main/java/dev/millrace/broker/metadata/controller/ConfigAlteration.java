@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -134,7 +134,7 @@ public final class ConfigAlteration {
     private void checkOnBroker(int broker, Map<String, String> before, Map<String, String> after) {
         try {
             settings.brokerCheck().check(broker, before, after);
-        } catch (ConfigException e) {
+        } catch (KafkaException e) {
             throw new InvalidRequestException(e.getMessage(), e);
         }
     }
