@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -40,6 +41,11 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
+import org.apache.kafka.common.security.scram.internals.ScramFormatter;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sends logins that Java clients would not, to a broker with one network loop and keys from an HTTP server. */
@@ -83,7 +90,7 @@ class SaslWireTest {
     }
 
     @BeforeAll
-    void start(@TempDir Path folder) throws IOException {
+    void start(@TempDir Path folder) throws Exception {
         issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         issuer.createContext("/keys", exchange -> {
             exchange.sendResponseHeaders(200, 0);
@@ -111,6 +118,23 @@ class SaslWireTest {
         settings.put("listener.name.expiring.connections.max.reauth.ms", "1");
         settings.put("listener.name.plugin.plain.sasl.server.callback.handler.class", WaitingHandler.class.getName());
         broker = Broker.start(BrokerConfig.parse(settings));
+        addScramUser();
+    }
+
+    private void addScramUser() throws Exception {
+        byte[] salt = {1, 2, 3};
+        AlterUserScramCredentialsRequestData request = new AlterUserScramCredentialsRequestData();
+        request.upsertions()
+                .add(new AlterUserScramCredentialsRequestData.ScramCredentialUpsertion()
+                        .setName("ada")
+                        .setMechanism(ScramMechanism.SCRAM_SHA_256.type())
+                        .setIterations(4096)
+                        .setSalt(salt)
+                        .setSaltedPassword(
+                                new ScramFormatter(ScramMechanism.SCRAM_SHA_256).saltedPassword("secret", salt, 4096)));
+        Client client = new Client(MAIN);
+        client.logIn("PLAIN", ADA);
+        client.send(request);
     }
 
     @AfterEach
@@ -304,6 +328,26 @@ class SaslWireTest {
 
         assertThat(client.token(bearer(TestTokens.TRUSTED.token("ada"))).errorCode())
                 .isEqualTo(Errors.SASL_AUTHENTICATION_FAILED.code());
+    }
+
+    /** Old versions of librdkafka repeat their nonce. */
+    @ParameterizedTest
+    @CsvSource({"'', secret, true", "own, secret, true", "own, wrong, false", "other, secret, false"})
+    void a_final_scram_message_may_repeat_the_nonce_of_the_client(String prefix, String password, boolean accepted)
+            throws Exception {
+        Client client = new Client(MAIN);
+        ClientFirstMessage first = new ClientFirstMessage("n,,n=ada,r=own".getBytes(UTF_8));
+        ServerFirstMessage reply =
+                new ServerFirstMessage(client.logIn("SCRAM-SHA-256", new String(first.toBytes(), UTF_8))
+                        .authBytes());
+        ClientFinalMessage last = new ClientFinalMessage("n,,".getBytes(UTF_8), prefix + reply.nonce());
+        ScramFormatter scram = new ScramFormatter(ScramMechanism.SCRAM_SHA_256);
+        last.proof(scram.clientProof(
+                scram.saltedPassword(password, reply.salt(), reply.iterations()), first, reply, last));
+
+        client.token(new String(last.toBytes(), UTF_8));
+
+        assertThat(client.isServed()).isEqualTo(accepted);
     }
 
     List<List<String>> oddTokens() {

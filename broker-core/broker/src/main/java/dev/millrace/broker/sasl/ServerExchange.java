@@ -1,5 +1,6 @@
 package dev.millrace.broker.sasl;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
@@ -19,8 +20,9 @@ import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
+import org.apache.kafka.common.security.scram.ScramCredential;
+import org.apache.kafka.common.security.scram.ScramCredentialCallback;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
-import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the tokens of one login with Kafka's server of the mechanism, one at a time, on the mechanism's threads. */
@@ -55,6 +57,7 @@ public final class ServerExchange {
     private final ServerMechanism mechanism;
     private final Function<SaslServer, KafkaPrincipal> principals;
     private @Nullable SaslServer server;
+    private @Nullable ScramCredential scramCredential;
     private @Nullable Runnable queued;
     private volatile @Nullable String user;
     private volatile @Nullable String fault;
@@ -122,7 +125,7 @@ public final class ServerExchange {
         if (server == null) {
             server = newServer();
         }
-        if (server instanceof ScramSaslServer && token.length > SCRAM_BYTES_MAX) {
+        if (server instanceof ScramServer && token.length > SCRAM_BYTES_MAX) {
             return refused("a SCRAM message has more than " + SCRAM_BYTES_MAX + " bytes", null);
         }
         // Kafka's OAuth server would take another token after a refused one, without the delay of a failed login.
@@ -141,11 +144,15 @@ public final class ServerExchange {
         return switch (name) {
             case MechanismSettings.PLAIN -> new PlainSaslServer(new Callbacks());
             case MechanismSettings.OAUTHBEARER -> new OAuthBearerSaslServer(new Callbacks());
-            default -> new ScramSaslServer(ScramMechanism.forMechanismName(name), Map.of(), new Callbacks());
+            default ->
+                new ScramServer(
+                        ScramMechanism.forMechanismName(name),
+                        new Callbacks(),
+                        () -> Objects.requireNonNull(scramCredential));
         };
     }
 
-    /** Passes the server's callbacks to the mechanism's check, and notes the user and the fault. */
+    /** Passes the server's callbacks to the mechanism's check, and notes their results. */
     private final class Callbacks implements AuthenticateCallbackHandler {
 
         @Override
@@ -158,6 +165,9 @@ public final class ServerExchange {
             } catch (IOException | RuntimeException | LinkageError e) {
                 fault = "the check has failed: " + e;
                 throw e;
+            }
+            if (callbacks[callbacks.length - 1] instanceof ScramCredentialCallback scram) {
+                scramCredential = scram.scramCredential();
             }
             if (fault == null && callbacks[0] instanceof OAuthBearerValidatorCallback token && token.token() == null) {
                 fault = "the token is refused: " + token.errorStatus();
