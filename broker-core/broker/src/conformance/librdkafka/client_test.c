@@ -1,5 +1,6 @@
 // Tests librdkafka against the broker in BOOTSTRAP (default 127.0.0.1:9092): produce, consume, groups, transactions, admin.
 // Prints one line per check in TAP; the exit status is the number of failed checks.
+// CLIENT_CONFIG names a file with a login. With such files as arguments, only tries each of them: see ../logins.
 #include <librdkafka/rdkafka.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,6 +10,8 @@
 #define TIMEOUT_MS 30000
 
 static const char *bootstrap;
+static const char *login_file;
+static char refusal[512];
 static char run[32];
 static int checks, failures;
 
@@ -27,14 +30,31 @@ static void set(rd_kafka_conf_t *conf, const char *key, const char *value) {
     if (rd_kafka_conf_set(conf, key, value, error, sizeof error) != RD_KAFKA_CONF_OK) die(key, error);
 }
 
+/* Sets the lines of login_file. Copies the value of the line "token", which is no setting. */
+static void set_login(rd_kafka_conf_t *conf, char *token, size_t token_size) {
+    char line[4096];
+    FILE *file = fopen(login_file, "r");
+    if (!file) die(login_file, "can't be read");
+    while (fgets(line, sizeof line, file)) {
+        char *key = strtok(line, "=\n"), *value = strtok(NULL, "\n");
+        if (!value) continue;
+        if (!strcmp(key, "token")) snprintf(token, token_size, "%s", value);
+        else set(conf, key, value);
+    }
+    fclose(file);
+}
+
 /* settings: key, value, ..., NULL */
 static rd_kafka_t *client(rd_kafka_type_t type, const char **settings) {
-    char error[256];
+    char error[256], token[4096] = "";
     rd_kafka_conf_t *conf = rd_kafka_conf_new();
     set(conf, "bootstrap.servers", bootstrap);
+    if (login_file) set_login(conf, token, sizeof token);
     for (; *settings; settings += 2) set(conf, settings[0], settings[1]);
     rd_kafka_t *rk = rd_kafka_new(type, conf, error, sizeof error);
     if (!rk) die("rd_kafka_new", error);
+    if (*token && rd_kafka_oauthbearer_set_token(rk, token, (time(NULL) + 3600) * 1000LL, "unused", NULL, 0, error, sizeof error))
+        die("token", error);
     return rk;
 }
 
@@ -243,9 +263,51 @@ static void administers(void) {
     rd_kafka_destroy(rk);
 }
 
-int main(void) {
+/* Returns whether a client gets metadata; otherwise leaves its first error in refusal. */
+static int connects(void) {
+    const char *settings[] = {"enabled_events", "8" /* RD_KAFKA_EVENT_ERROR */, "log_level", "0", NULL};
+    rd_kafka_t *rk = client(RD_KAFKA_PRODUCER, settings);
+    rd_kafka_queue_t *errors = rd_kafka_queue_get_main(rk);
+    int connected = 0;
+    *refusal = 0;
+    for (int waited_ms = 0; !connected && !*refusal; waited_ms += 200) {
+        if (waited_ms > TIMEOUT_MS) die(login_file, "neither metadata nor an error");
+        const struct rd_kafka_metadata *metadata;
+        connected = !rd_kafka_metadata(rk, 0, NULL, &metadata, 200);
+        if (connected) rd_kafka_metadata_destroy(metadata);
+        for (rd_kafka_event_t *event; (event = rd_kafka_queue_poll(errors, 0)); rd_kafka_event_destroy(event))
+            if (!*refusal && rd_kafka_event_type(event) == RD_KAFKA_EVENT_ERROR)
+                snprintf(refusal, sizeof refusal, "%s", rd_kafka_event_error_string(event));
+    }
+    rd_kafka_queue_destroy(errors);
+    rd_kafka_destroy(rk);
+    return connected;
+}
+
+static void tries_login(void) {
+    const char *name = strrchr(login_file, '/') ? strrchr(login_file, '/') + 1 : login_file;
+    if (!connects()) {
+        printf("%s refused: %s\n", name, strstr(refusal, "bootstrap: ") ? strstr(refusal, "bootstrap: ") + 11 : refusal);
+        return;
+    }
+    const char *topic = topic_named(name), *none[] = {NULL};
+    create_topic(topic, 1);
+    rd_kafka_t *rk = client(RD_KAFKA_PRODUCER, none);
+    produce(rk, topic, 0, "one");
+    rd_kafka_flush(rk, TIMEOUT_MS);
+    rd_kafka_destroy(rk);
+    printf("%s %s\n", name, strcmp(read_values(topic, topic, 1), "one") ? "wrong: the record was not read" : "accepted");
+}
+
+int main(int argc, char **argv) {
     bootstrap = getenv("BOOTSTRAP") ? getenv("BOOTSTRAP") : "127.0.0.1:9092";
     snprintf(run, sizeof run, "%lx", (long)time(NULL));
+    for (int i = 1; i < argc; i++) {
+        login_file = argv[i];
+        tries_login();
+    }
+    if (argc > 1) return 0;
+    login_file = getenv("CLIENT_CONFIG");
     printf("# librdkafka %s\n", rd_kafka_version_str());
     const char *codecs[] = {"none", "gzip", "snappy", "lz4", "zstd"};
     for (int i = 0; i < 5; i++) produces_and_consumes(codecs[i]);

@@ -2,12 +2,13 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import kafkajs from 'kafkajs'
+import { forKafkajs } from './login.js'
 
 const { CompressionTypes, ConfigResourceTypes, Kafka, logLevel } = kafkajs
 
 const kafka = new Kafka({
   clientId: 'kafkajs-conformance',
-  brokers: [process.env.BOOTSTRAP ?? '127.0.0.1:9092'],
+  ...forKafkajs(),
   logLevel: logLevel.NOTHING
 })
 const run = Date.now().toString(36)

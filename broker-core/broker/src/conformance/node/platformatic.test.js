@@ -5,8 +5,9 @@ import zlib from 'node:zlib'
 import {
   Admin, Consumer, FetchIsolationLevels, GroupProtocols, MessagesStreamModes, Producer, stringDeserializers, stringSerializers
 } from '@platformatic/kafka'
+import { forPlatformatic } from './login.js'
 
-const base = { clientId: 'platformatic-conformance', bootstrapBrokers: [process.env.BOOTSTRAP ?? '127.0.0.1:9092'] }
+const base = { clientId: 'platformatic-conformance', ...forPlatformatic() }
 const run = Date.now().toString(36)
 const admin = new Admin(base)
 let topics = 0
