@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Kills, pauses and cuts off the nodes of a cluster under load. {@code -Dmillrace.chaos.minutes} sets the duration,
  * {@code -Dmillrace.chaos.seed} repeats a schedule, and {@code -Dmillrace.chaos.folder} keeps the nodes' data and output.
+ * {@code -Dmillrace.chaos.secured=true} adds TLS, logins and ACLs; it suits this class only.
  */
 @Tag("chaos")
 @Timeout(value = 90, unit = TimeUnit.MINUTES)

@@ -56,6 +56,7 @@ final class CommittedReader extends Load {
                 100,
                 "fetch.max.wait.ms",
                 100));
+        config.putAll(ClusterSecurity.ofLoad());
         config.putAll(more);
         return config;
     }

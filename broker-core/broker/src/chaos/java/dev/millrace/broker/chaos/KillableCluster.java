@@ -52,13 +52,16 @@ final class KillableCluster implements AutoCloseable {
             bound.put(id, new Ports(FreePorts.next(), FreePorts.next()));
             advertised.put(id, new Ports(FreePorts.next(), FreePorts.next()));
         }
-        admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers(), "request.timeout.ms", 10_000));
+        Map<String, Object> settings = new HashMap<>(ClusterSecurity.ofAdministrator());
+        settings.putAll(Map.of("bootstrap.servers", bootstrapServers(), "request.timeout.ms", 10_000));
+        admin = Admin.create(settings);
     }
 
     /** Starts the nodes for the first time, and waits until all are voters. */
     void found(Map<String, String> settings) throws Exception {
         for (int id : IDS) {
             Map<String, String> own = new HashMap<>(settings);
+            own.putAll(ClusterSecurity.ofNode(id));
             own.put("node.id", Integer.toString(id));
             own.put("process.roles", "broker,controller");
             own.put("listeners", bound.get(id).listeners());
@@ -69,6 +72,7 @@ final class KillableCluster implements AutoCloseable {
         }
         awaitReady(IDS);
         eventually(() -> assertThat(quorum().voters()).hasSameSizeAs(IDS));
+        ClusterSecurity.admitLoads(admin, bootstrapServers());
     }
 
     private void openProxies(int id) throws IOException {

@@ -123,6 +123,7 @@ abstract class Load implements AutoCloseable {
                 100,
                 "linger.ms",
                 2));
+        config.putAll(ClusterSecurity.ofLoad());
         config.putAll(more);
         return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }

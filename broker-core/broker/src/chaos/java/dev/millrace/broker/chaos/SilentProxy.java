@@ -74,9 +74,14 @@ final class SilentProxy implements AutoCloseable {
 
     private static int peekOrigin(DataInputStream requests) throws IOException {
         requests.mark(BUFFER_BYTES);
+        int origin = ClusterSecurity.ON ? ClusterSecurity.originOf(requests) : originOf(requests);
+        requests.reset();
+        return origin;
+    }
+
+    private static int originOf(DataInputStream requests) throws IOException {
         requests.skipNBytes(CLIENT_ID_POSITION);
         Matcher node = NODE.matcher(requests.readUTF());
-        requests.reset();
         return node.matches() ? Integer.parseInt(node.group(1)) : CLIENT;
     }
 
