@@ -32,7 +32,10 @@ class SourceDeadLettersTest {
 
     private WorkerSourceTask sendOne(ProduceCheck check) {
         harness.tolerant = true;
-        SourceTaskSettings settings = harness.settings().with(new SourceDeadLetters(letters, check));
+        return sendOne(harness.settings().with(new SourceDeadLetters(letters, check)));
+    }
+
+    private WorkerSourceTask sendOne(SourceTaskSettings settings) {
         CommitSchedule never = new CommitSchedule() {
             @Override
             public void add(Runnable commit) {}
@@ -81,6 +84,17 @@ class SourceDeadLettersTest {
         harness.producer.errorNext(new TopicAuthorizationException("denied"));
 
         assertThatThrownBy(() -> task.step(0, false)).hasMessageContaining("denied");
+    }
+
+    @Test
+    void drops_no_record_for_a_missing_permission_without_a_queue() {
+        harness.tolerant = true;
+        WorkerSourceTask task = sendOne(harness.settings());
+        harness.producer.errorNext(new TopicAuthorizationException("denied"));
+
+        assertThatThrownBy(() -> task.step(0, false)).hasMessageContaining("needs write on topic");
+        task.close(true);
+        assertThat(committed).isEmpty();
     }
 
     private ConsumerRecord<byte[], byte[]> letter(SourceRecord record) {

@@ -16,6 +16,25 @@ class WorkerConfigTest {
     private final Map<String, String> settings = new HashMap<>(Map.of("bootstrap.servers", "localhost:9092"));
 
     @Test
+    void gives_its_login_to_a_registry_only_on_request() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "bootstrap.servers", "b:1",
+                "sasl.jaas.config", "login",
+                "schema.registry.url", "https://r",
+                "schema.registry.ssl.truststore.type", "PEM"));
+        assertThat(WorkerConfig.of(settings).schemaRegistrySettings())
+                .containsOnlyKeys("schema.registry.url", "schema.registry.ssl.truststore.type");
+
+        settings.put("basic.auth.credentials.source", "SASL_INHERIT");
+        assertThat(WorkerConfig.of(settings).schemaRegistrySettings())
+                .containsKeys("sasl.jaas.config", "basic.auth.credentials.source");
+
+        settings.put("schema.registry.url", "https://own:password@r");
+        assertThat(WorkerConfig.of(settings).schemaRegistrySettings())
+                .doesNotContainKeys("sasl.jaas.config", "basic.auth.credentials.source");
+    }
+
+    @Test
     void have_defaults_for_everything_but_the_brokers() {
         WorkerConfig config = WorkerConfig.of(settings);
 

@@ -64,7 +64,8 @@ record JobEnvironment(
                 && config.putIfAbsent(KnownKeys.SCHEMA_REGISTRY_URL, url) == null
                 && url.equals(registry.get(KnownKeys.SCHEMA_REGISTRY_URL))) {
             registry.forEach((name, value) -> {
-                if (!config.containsKey(name)) {
+                // Clients would read these too. The config has them if the job is on the worker's cluster.
+                if (!config.containsKey(name) && !name.startsWith("sasl.")) {
                     config.putIfAbsent(serdePrefix + name, value);
                 }
             });

@@ -45,6 +45,15 @@ public final class SaslCredentials {
         return new Tokens(parse(settings));
     }
 
+    /**
+     * Checks the syntax of {@code sasl.jaas.config}. Kafka's own error may quote a part of the password.
+     *
+     * @throws ConfigException when it is malformed
+     */
+    public static void check(String jaasConfig) {
+        jaas(parse(Map.of(SaslConfigs.SASL_JAAS_CONFIG, jaasConfig)));
+    }
+
     /** Keeps the settings that only a login handler knows. */
     private static Map<String, Object> parse(Map<String, ?> settings) {
         Map<String, Object> parsed = new HashMap<>(settings);

@@ -115,6 +115,26 @@ class HttpRegistryTest {
     }
 
     @Test
+    void inherits_the_password_or_the_token_of_the_kafka_client() {
+        for (Map<String, String> login : List.of(
+                Map.of(
+                        "basic.auth.credentials.source", "SASL_INHERIT",
+                        "sasl.jaas.config", "any.Module required username=\"ann\" password=\"p@ss+\";"),
+                Map.of(
+                        "bearer.auth.credentials.source",
+                        "SASL_OAUTHBEARER_INHERIT",
+                        "sasl.jaas.config",
+                        "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required"
+                                + " unsecuredLoginStringClaim_sub=\"ann\";"))) {
+            answers.add(new Answer(200, LONG_ANSWER));
+            Reading.of(client("http://" + address, login), "t", null, RECORD);
+        }
+
+        assertThat(logins.get(0)).isEqualTo("Basic YW5uOnBAc3Mr");
+        assertThat(logins.get(1)).startsWith("Bearer eyJ");
+    }
+
+    @Test
     void fails_over_to_the_next_url_and_stays_there() {
         answers.addAll(List.of(new Answer(503, ""), new Answer(200, LONG_ANSWER), new Answer(200, "{\"id\":7}")));
         TopicSchemas schemas = client("http://" + address + "/a, http://" + address + "/b", Map.of("max.retries", 0));

@@ -129,12 +129,23 @@ public final class RestClient {
 
     /** Sends a request with its own timeout. A byte array is sent as it is, and any other body as JSON. */
     public JsonNode send(String method, String path, @Nullable Object body, Duration timeout) {
-        HttpRequest request = request(method, path, body, timeout);
+        return answer(exchange(request(method, path, body, timeout).build()));
+    }
+
+    /** Returns the answer to a GET of plain text. */
+    public String text(String path, Duration timeout) {
+        HttpResponse<String> response = exchange(request("GET", path, null, timeout)
+                .setHeader("Accept", "text/plain, application/json")
+                .build());
+        return response.statusCode() == 200 ? response.body() : answer(response).asText();
+    }
+
+    private HttpResponse<String> exchange(HttpRequest request) {
         try {
             for (int attempt = 1; ; attempt++) {
                 HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
                 if (!isRebalancing(response) || attempt == REBALANCE_ATTEMPTS_MAX) {
-                    return answer(response);
+                    return response;
                 }
                 Thread.sleep(REBALANCE_BACKOFF_MS);
             }
@@ -151,7 +162,7 @@ public final class RestClient {
                 || (response.statusCode() == 500 && response.body().contains("a rebalance is expected"));
     }
 
-    private HttpRequest request(String method, String path, @Nullable Object body, Duration timeout) {
+    private HttpRequest.Builder request(String method, String path, @Nullable Object body, Duration timeout) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address.url() + path))
                 .timeout(timeout)
                 .header("Accept", "application/json")
@@ -160,7 +171,7 @@ public final class RestClient {
         if (authorization != null) {
             request.header("Authorization", authorization.get());
         }
-        return request.build();
+        return request;
     }
 
     private static HttpRequest.BodyPublisher publisher(@Nullable Object body) {

@@ -30,12 +30,14 @@ public abstract class RestCommand extends ResultCommand {
     /** Returns a client for the worker of {@link #urlOption}. */
     public static RestClient client(Invocation invocation) throws UsageException {
         LoginFile login = invocation.login();
-        return invocation
-                .value("url")
-                .or(RestCommand::urlOfEnvironment)
-                .or(login::url)
+        return namedUrl(invocation)
                 .map(url -> new RestClient(url, login))
                 .orElseGet(() -> new RestClient(DEFAULT_URL, login.http(DEFAULT_URL, false)));
+    }
+
+    /** Returns the address of the option, of the environment or of the login file. */
+    public static Optional<String> namedUrl(Invocation invocation) throws UsageException {
+        return invocation.value("url").or(RestCommand::urlOfEnvironment).or(invocation.login()::url);
     }
 
     static Optional<String> urlOfEnvironment() {

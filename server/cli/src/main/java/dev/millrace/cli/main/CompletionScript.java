@@ -16,7 +16,7 @@ import org.apache.commons.cli.Options;
 
 /**
  * Writes a shell's completion script: a function that describes each command in arrays, and the resource that reads them. The
- * script never starts the program.
+ * script starts the program only for names that need a login.
  */
 abstract class CompletionScript {
     private final String shell;

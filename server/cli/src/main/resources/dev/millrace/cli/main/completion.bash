@@ -50,7 +50,7 @@ _millrace_values() {
       ;;
     names:*)
       [[ ! $elsewhere ]] || return 0
-      while IFS= read -r word; do _millrace_offer "$word"; done < <(_millrace_names "${1#*:}" "$url")
+      while IFS= read -r word; do _millrace_offer "$word"; done < <(_millrace_names "${1#*:}" "$url" "$login")
       ;;
   esac
 }
@@ -64,7 +64,7 @@ _millrace_kind() {
 }
 
 _millrace() {
-  local words=() quote='' kept=0 lead='' path='' help='' url='' elsewhere='' option='' count=0 word
+  local words=() quote='' kept=0 lead='' path='' help='' url='' login='' elsewhere='' option='' count=0 word
   local subcommands=() options=() operands=()
   COMPREPLY=()
   compopt +o default 2>/dev/null
@@ -77,7 +77,8 @@ _millrace() {
     case $word in
       --url=*) url=${word#*=} ;;
       --schema-registry-url=*) if [[ $path == schemas* ]]; then url=${word#*=}; fi ;;
-      --bootstrap-servers=* | --command-config=*) elsewhere=1 ;;
+      --command-config=*) login=${word#*=} ;;
+      --bootstrap-servers=*) elsewhere=1 ;;
       -*) if [[ $(_millrace_kind "$word") ]]; then option=$word; fi ;;
       *)
         if [[ $word == help && ! $path ]]; then

@@ -1,10 +1,11 @@
 _millrace_server_names() {
   local -a names expl
-  (( ${+opt_args[--bootstrap-servers]} || ${+opt_args[--command-config]} )) && return 1
+  (( ${+opt_args[--bootstrap-servers]} )) && return 1
   local option=--url
   [[ $1 == subjects ]] && option=--schema-registry-url
   # opt_args has the value as typed, with a backslash before each colon.
-  names=(${(f)"$(_millrace_names $1 ${(Q)${opt_args[$option]//\\:/:}})"})
+  local url=${(Q)${opt_args[$option]//\\:/:}} login=${(Q)${opt_args[--command-config]//\\:/:}}
+  names=(${(f)"$(_millrace_names $1 "$url" "$login")"})
   names=(${names:#*[[:cntrl:]]*})
   _wanted $1 expl $1 compadd -a names
 }

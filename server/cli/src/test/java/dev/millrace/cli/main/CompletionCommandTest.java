@@ -17,7 +17,7 @@ class CompletionCommandTest {
     /** Completes the line $2, of which readline replaces $3, with a server that has awkward names. */
     private static final String COMPLETE = """
             . "$1"
-            _millrace_names() { printf '%s\\n' "$1${2:+ of $2}" 'x $(echo y)' "x's" 'k:v w' $'x\\e[2J'; }
+            _millrace_names() { printf '%s\\n' "$1${2:+ of $2}${3:+ as $3}" 'x $(echo y)' "x's" 'k:v w' $'x\\e[2J'; }
             COMP_LINE=$2 COMP_POINT=${#2}
             _millrace millrace "$3"
             for reply in "${COMPREPLY[@]}"; do printf '%s\\n' "$reply"; done
@@ -47,6 +47,7 @@ class CompletionCommandTest {
         assertThat(complete("millrace schemas show --schema-registry-url h:1 s", "s"))
                 .containsExactly("subjects\\ of\\ h:1");
         assertThat(complete("millrace tail --schema-registry-url h:1 t", "t")).containsExactly("topics");
+        assertThat(complete("millrace tail --command-config f t", "t")).containsExactly("topics\\ as\\ f");
         assertThat(complete("millrace tail -n 5 t", "t")).containsExactly("topics");
         assertThat(complete("millrace pause a b d", "d")).containsExactly("deployed");
         assertThat(complete("millrace dlq show a ", "")).isEmpty();

@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.schemas.client.SaslCredentials;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
@@ -16,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,6 +124,14 @@ public final class MillraceServer implements AutoCloseable {
             BrokerConfig broker = BrokerConfig.parse(settings.broker());
             if (settings.has(Role.BROKER) && settings.has(Role.SCHEMAS)) {
                 new OwnListener(settings, broker.endpoints()).addresses();
+            }
+        }
+        String login = settings.connect().getOrDefault(SaslConfigs.SASL_JAAS_CONFIG, "");
+        if (!login.isEmpty() && !login.contains("${")) {
+            try {
+                SaslCredentials.check(login);
+            } catch (ConfigException e) {
+                throw new UserError(ServerConfig.CONNECT_PREFIX + e.getMessage(), e);
             }
         }
         if (settings.firstUsersFile() != null && !settings.has(Role.BROKER) && !settings.has(Role.CONTROLLER)) {
