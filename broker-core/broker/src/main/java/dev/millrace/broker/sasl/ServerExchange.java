@@ -1,10 +1,10 @@
 package dev.millrace.broker.sasl;
 
-import java.util.Objects;
 import java.io.IOException;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.security.auth.callback.Callback;
