@@ -120,11 +120,14 @@ public final class ConsoleContext implements AutoCloseable {
         return Optional.ofNullable(schemaRegistryUrl);
     }
 
-    /** Returns the settings of a registry's client, with the login of the worker's converter; empty without a registry. */
+    /** Returns the settings of a registry's client, with the login of the worker or its converter; empty without a registry. */
     public Map<String, Object> registrySettings() {
-        return schemaRegistryUrl == null
-                ? Map.of()
-                : Subjects.clientSettings(schemaRegistryUrl, config.withPrefix("value.converter."));
+        if (schemaRegistryUrl == null) {
+            return Map.of();
+        }
+        Map<String, Object> settings = new HashMap<>(config.schemaRegistrySettings());
+        settings.putAll(Subjects.clientSettings(schemaRegistryUrl, config.withPrefix("value.converter.")));
+        return settings;
     }
 
     /** Returns whether a topic has the configs of connectors, which may contain passwords. */

@@ -54,6 +54,9 @@ final class OwnListener {
         if (clients.containsKey(WorkerConfig.BOOTSTRAP_SERVERS) || protocol().contains("${")) {
             return listeners; // The clients use none of them, or only the worker's config providers can tell.
         }
+        if (listeners.stream().allMatch(listener -> listener.securityProtocol() == SecurityProtocol.PLAINTEXT)) {
+            return listeners; // The advertised addresses may be those of a proxy with TLS or a login.
+        }
         Stream<Endpoint> fitting = listeners.stream()
                 .filter(listener -> listener.securityProtocol().name.equals(protocol()))
                 .filter(this::hasMechanism);

@@ -46,6 +46,15 @@ class OwnListenerTest {
     }
 
     @Test
+    void a_broker_without_security_leaves_the_protocol_to_the_clients() {
+        var listener = new OwnListener(
+                ServerConfig.of(Map.of("connect.security.protocol", "SSL"), Map.of()),
+                List.of(new Endpoint("PLAINTEXT", SecurityProtocol.PLAINTEXT, "proxy", 1)));
+
+        assertThat(listener.addresses()).isEqualTo("proxy:1");
+    }
+
+    @Test
     void the_file_of_a_secured_kafka_starts_a_broker_alone() {
         assertThat(MillraceServer.withDefaultRoles(ServerConfig.of(KAFKA_FILE, Map.of()))
                         .roles())
