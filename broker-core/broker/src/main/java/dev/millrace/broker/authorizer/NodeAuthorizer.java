@@ -157,8 +157,16 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
                         action.logIfAllowed(),
                         false)
                 : action;
-        if (plugin.authorize(request, List.of(asked)).get(0) == AuthorizationResult.ALLOWED) {
-            return true;
+        try {
+            if (plugin.authorize(request, List.of(asked)).get(0) == AuthorizationResult.ALLOWED) {
+                return true;
+            }
+        } catch (AuthorizerNotReadyException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // Listings and regular expressions are checked on the loops of coordinators, which a plugin must not stop.
+            audit(request, action, "the authorizer failed: " + e);
+            return false;
         }
         if (action.logIfDenied()) {
             audit(request, action, null);

@@ -37,6 +37,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.server.authorizer.Action;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +105,19 @@ class NodeAuthorizerTest {
         change(List.of(allow("ann", READ, TOPIC, "*"), deny("ann", READ, TOPIC, "hr-")), old);
 
         assertThat(between).containsExactly(false, false, false, false);
+    }
+
+    @Test
+    void refuses_when_the_plugin_fails() {
+        authorizer = around(new StandardAuthorizer() {
+            @Override
+            public List<AuthorizationResult> authorize(AuthorizableRequestContext request, List<Action> actions) {
+                throw new IllegalStateException("The directory is down");
+            }
+        });
+        startWith(ORDERS);
+
+        assertThat(mayRead("ann", "orders")).isFalse();
     }
 
     @Test
