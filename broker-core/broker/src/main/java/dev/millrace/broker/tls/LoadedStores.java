@@ -92,9 +92,10 @@ record LoadedStores(
         try (SslFactory trial = new SslFactory(ConnectionMode.SERVER, null, true)) {
             trial.configure(new HashMap<>(configs));
         } catch (ConfigException e) {
-            throw new ConfigException("brokers with these settings can't connect to each other; add the issuer of the"
-                    + " own certificate to the trust store, and allow that certificate for servers and clients: "
-                    + e.getMessage());
+            ConfigException error = new ConfigException("brokers with these settings can't connect to each other: add the issuer of"
+                    + " the own certificate to the trust store, and use a certificate for both servers and clients");
+            error.initCause(e);
+            throw error;
         }
     }
 
