@@ -92,8 +92,9 @@ record LoadedStores(
         try (SslFactory trial = new SslFactory(ConnectionMode.SERVER, null, true)) {
             trial.configure(new HashMap<>(configs));
         } catch (ConfigException e) {
-            ConfigException error = new ConfigException("brokers with these settings can't connect to each other: add the issuer of"
-                    + " the own certificate to the trust store, and use a certificate for both servers and clients");
+            ConfigException error = new ConfigException(
+                    "brokers with these settings can't connect to each other: add the issuer of"
+                            + " the own certificate to the trust store, and use a certificate for both servers and clients");
             error.initCause(e);
             throw error;
         }

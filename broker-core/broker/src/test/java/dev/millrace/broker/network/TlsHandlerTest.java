@@ -101,6 +101,23 @@ class TlsHandlerTest implements TlsHandler.Owner {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Netty's own way to ask for a buffer
+    void keeps_encrypted_bytes_out_of_the_buffer_of_a_partial_frame() {
+        FrameReader frames = new FrameReader(500, channel.alloc());
+        frames.add(Unpooled.buffer().writeInt(500).writeZero(10));
+        frames.next();
+        EmbeddedChannel secured = new EmbeddedChannel();
+        secured.pipeline().addFirst(TlsHandler.NAME, new TlsHandler(this, tasks::add));
+
+        ReceiveBuffers.install(secured, new RequestMemory(1 << 20), frames);
+        ByteBuf next = secured.config().getRecvByteBufAllocator().newHandle().allocate(secured.alloc());
+
+        assertThat(next.capacity()).as("more than the rest of the frame").isGreaterThan(500);
+        next.release();
+        frames.close();
+    }
+
+    @Test
     void refuses_a_handshake_that_is_too_large() throws SSLException {
         channel.writeInbound(clientHello(), Unpooled.wrappedBuffer(new byte[TlsHandler.HANDSHAKE_BYTES_MAX + 1]));
 
