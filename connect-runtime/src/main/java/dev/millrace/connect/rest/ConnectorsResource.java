@@ -12,6 +12,7 @@ import dev.millrace.connect.worker.answer.ConnectorInfo;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.TaskInfo;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -80,7 +81,7 @@ public final class ConnectorsResource {
             parts.put("info", get(connector, caller));
         }
         if (expand.contains("status")) {
-            parts.put("status", worker.status(connector));
+            parts.put("status", status(connector, caller));
         }
         return parts;
     }
@@ -165,8 +166,14 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}/status")
     @Needs(HttpRole.LOOK)
-    public ConnectorStatus status(@PathParam("connector") String connector) {
-        return worker.status(connector);
+    public ConnectorStatus status(@PathParam("connector") String connector, @Context Caller caller) {
+        return shownStatus(worker.status(connector), caller);
+    }
+
+    private ConnectorStatus shownStatus(ConnectorStatus status, Caller caller) {
+        return ConnectorRecords.showsMessages(caller, worker, status.name(), status.type())
+                ? status
+                : WithoutMessages.of(status);
     }
 
     @GET
@@ -182,8 +189,13 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}/tasks/{task}/status")
     @Needs(HttpRole.LOOK)
-    public ConnectorStatus.Task taskStatus(@PathParam("connector") String connector, @PathParam("task") int task) {
-        return worker.status(new TaskId(connector, task));
+    public ConnectorStatus.Task taskStatus(
+            @PathParam("connector") String connector, @PathParam("task") int task, @Context Caller caller) {
+        ConnectorStatus.Task status = worker.status(new TaskId(connector, task));
+        return ConnectorRecords.showsMessages(
+                        caller, worker, connector, worker.status(connector).type())
+                ? status
+                : WithoutMessages.of(status);
     }
 
     @POST
@@ -192,10 +204,11 @@ public final class ConnectorsResource {
     public Response restart(
             @PathParam("connector") String connector,
             @QueryParam("includeTasks") @DefaultValue("false") boolean includeTasks,
-            @QueryParam("onlyFailed") @DefaultValue("false") boolean onlyFailed) {
+            @QueryParam("onlyFailed") @DefaultValue("false") boolean onlyFailed,
+            @Context Caller caller) {
         ConnectorStatus status = worker.restart(connector, includeTasks, onlyFailed);
         return includeTasks || onlyFailed
-                ? Response.accepted(status).build()
+                ? Response.accepted(shownStatus(status, caller)).build()
                 : Response.noContent().build();
     }
 

@@ -1,5 +1,9 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.DeadLetter;
 import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
@@ -11,55 +15,70 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the dead letters of a connector. */
+/** Serves the dead letters of a connector to those who may read their topic. */
 @Path("/connectors/{connector}/dead-letters")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DeadLettersResource {
 
     private static final int REPLAY_LIMIT = 100_000;
 
+    private final ConnectWorker worker;
     private final DeadLetterRequests requests;
 
     /** The letters to replay. Without ids, all pending letters. */
     public record Selection(
             @Nullable List<String> ids, @Nullable Integer limit) {}
 
-    DeadLettersResource(DeadLetterRequests requests) {
-        this.requests = requests;
+    DeadLettersResource(ConnectWorker worker) {
+        this.worker = worker;
+        this.requests = new DeadLetterRequests(worker);
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public DeadLetter.Listing list(
             @PathParam("connector") String connector,
             @QueryParam("all") boolean all,
             @QueryParam("limit") @DefaultValue("50") int limit,
-            @QueryParam("tail") @Nullable Integer tail) {
-        return requests.list(connector, all, limit, tail);
+            @QueryParam("tail") @Nullable Integer tail,
+            @Context Caller caller) {
+        return requestsFor(caller, connector).list(connector, all, limit, tail);
     }
 
     @GET
     @Path("/{id}")
-    public DeadLetter.Content show(@PathParam("connector") String connector, @PathParam("id") String id) {
-        return requests.show(connector, id);
+    @Needs(HttpRole.LOOK)
+    public DeadLetter.Content show(
+            @PathParam("connector") String connector, @PathParam("id") String id, @Context Caller caller) {
+        return requestsFor(caller, connector).show(connector, id);
     }
 
     @POST
     @Path("/replay")
     @Consumes(MediaType.APPLICATION_JSON)
-    public DeadLetter.Replay replay(@PathParam("connector") String connector, @Nullable Selection selection) {
+    @Needs(HttpRole.OPERATE)
+    public DeadLetter.Replay replay(
+            @PathParam("connector") String connector, @Nullable Selection selection, @Context Caller caller) {
         if (selection == null) {
             throw RequestRefusedException.badRequest("The body is missing: send {} to replay all pending letters");
         }
         List<String> ids = Objects.requireNonNullElse(selection.ids(), List.of());
-        return requests.replay(
-                connector,
-                ids.stream().map(String::valueOf).collect(Collectors.toSet()),
-                Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT));
+        return requestsFor(caller, connector)
+                .replay(
+                        connector,
+                        ids.stream().map(String::valueOf).collect(Collectors.toSet()),
+                        Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT));
+    }
+
+    private DeadLetterRequests requestsFor(Caller caller, String connector) {
+        ConnectorRecords.requireDeadLetters(caller, worker.config(connector));
+        return requests;
     }
 }

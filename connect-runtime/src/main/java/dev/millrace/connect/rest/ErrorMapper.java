@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import dev.millrace.connect.access.MissingRightsException;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.RequestRefusedException;
@@ -14,6 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +31,27 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
             @JsonProperty("error_code") int errorCode,
             @Nullable String message) {}
 
+    /** The body of a refusal for lack of ACLs. It has the parts of its message too, of which a page makes commands. */
+    public record Refusal(
+            @JsonProperty("error_code") int errorCode,
+            @Nullable String message,
+            Missing missing) {}
+
+    /** A {@link MissingRightsException} in parts. */
+    public record Missing(String reason, String user, List<Grant> rights) {}
+
+    /** A right in the words of {@code millrace acls}. */
+    public record Grant(String operation, String type, String name) {}
+
     @Override
     public Response toResponse(Exception error) {
         return answer(error);
     }
 
     static Response answer(Exception error) {
+        if (error instanceof MissingRightsException refused) {
+            return refusal(refused);
+        }
         int status = status(error);
         boolean explained = error instanceof RequestRefusedException && error.getCause() == null;
         if (status >= Response.Status.INTERNAL_SERVER_ERROR.getStatusCode() && !explained) {
@@ -44,6 +61,17 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
                 .entity(new Body(status, message == null ? null : KnownSecrets.OF_PROCESS.hide(message)))
+                .build();
+    }
+
+    private static Response refusal(MissingRightsException error) {
+        List<Grant> grants = error.rights().stream()
+                .map(right -> new Grant(right.operationWord(), right.typeWord(), right.name()))
+                .toList();
+        int status = Response.Status.FORBIDDEN.getStatusCode();
+        return Response.status(status)
+                .type(MediaType.APPLICATION_JSON_TYPE)
+                .entity(new Refusal(status, error.getMessage(), new Missing(error.reason(), error.user(), grants)))
                 .build();
     }
 

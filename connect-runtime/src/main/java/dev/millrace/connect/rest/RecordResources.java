@@ -1,7 +1,6 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import java.util.List;
 
 /** The routes that show and replay records. */
@@ -9,6 +8,6 @@ final class RecordResources {
     private RecordResources() {}
 
     static List<Object> of(ConnectWorker worker) {
-        return List.of(new DeadLettersResource(new DeadLetterRequests(worker)));
+        return List.of(new DeadLettersResource(worker));
     }
 }

@@ -1,13 +1,16 @@
 package dev.millrace.connect.rest;
 
+import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 
 /** Serves lag, throughput and failures. The route is separate, because strict clients of Kafka Connect refuse further fields in a status. */
@@ -22,7 +25,10 @@ public final class StatusDetailsResource {
 
     @GET
     @Needs(HttpRole.LOOK)
-    public StatusDetails details(@PathParam("connector") String connector) {
-        return worker.views().statusDetails(connector);
+    public StatusDetails details(@PathParam("connector") String connector, @Context Caller caller) {
+        StatusDetails details = worker.views().statusDetails(connector);
+        return ConnectorRecords.showsMessages(caller, worker, connector, details.type())
+                ? details
+                : WithoutMessages.of(details);
     }
 }
