@@ -1,5 +1,6 @@
 package dev.millrace.console;
 
+import dev.millrace.connect.access.BrokerLogin;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -15,6 +16,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -25,7 +28,10 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the console's routes their access to the cluster, and closes their clients at the stop. Any thread. */
+/**
+ * Gives the console's routes their access to the cluster, and closes their clients at the stop. All of it has the server's own
+ * rights, so records and changes go through an {@code Identity}. Any thread.
+ */
 public final class ConsoleContext implements AutoCloseable {
 
     /** Short, so that a page can report missing brokers while the user still looks at it. */
@@ -40,9 +46,21 @@ public final class ConsoleContext implements AutoCloseable {
 
     private final WorkerConfig config;
     private final @Nullable String schemaRegistryUrl;
+    private final boolean privateRegistry;
     private final @Nullable Supplier<ConnectWorker> worker;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Layouts layouts = new Layouts();
+    private final BrokerLogin consumerLogin = new BrokerLogin() {
+        @Override
+        public Map<String, Object> clientSettings() {
+            return consumerSettings();
+        }
+
+        @Override
+        public CompletionStage<Void> ended() {
+            return new CompletableFuture<>();
+        }
+    };
     private @Nullable Admin admin;
     private @Nullable SharedCluster cluster;
     private @Nullable Owners owners;
@@ -53,10 +71,15 @@ public final class ConsoleContext implements AutoCloseable {
      *
      * @param config the settings of the node's worker, also if it has none
      * @param schemaRegistryUrl null when the node has no registry
+     * @param privateRegistry whether that address serves this process alone; others reach the registry beside the console
      * @param worker starts the worker if necessary; null when the node has none
      */
     public ConsoleContext(
-            WorkerConfig config, @Nullable String schemaRegistryUrl, @Nullable Supplier<ConnectWorker> worker) {
+            WorkerConfig config,
+            @Nullable String schemaRegistryUrl,
+            boolean privateRegistry,
+            @Nullable Supplier<ConnectWorker> worker) {
+        this.privateRegistry = privateRegistry;
         this.config = config;
         this.schemaRegistryUrl = schemaRegistryUrl;
         this.worker = worker;
@@ -72,14 +95,23 @@ public final class ConsoleContext implements AutoCloseable {
 
     /** Returns a further client, for requests that may block their connection. It is closed at the stop. */
     public Admin openAdmin(String clientId, int requestTimeoutMs) {
-        Map<String, Object> settings = settings(AdminClientConfig.configNames());
+        Admin created = createAdmin(settings(AdminClientConfig.configNames()), clientId, requestTimeoutMs);
+        closeAtStop(() -> created.close(Duration.ZERO));
+        return created;
+    }
+
+    /** Creates a client with a user's settings. The caller closes it. */
+    public static Admin adminFor(Map<String, Object> login) {
+        return createAdmin(login, "millrace-console-user", ATTEMPT_TIMEOUT_MS);
+    }
+
+    private static Admin createAdmin(Map<String, Object> login, String clientId, int requestTimeoutMs) {
+        Map<String, Object> settings = new HashMap<>(login);
         settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId);
         settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, requestTimeoutMs);
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ADMIN_TIMEOUT_MS);
         settings.put(AdminClientConfig.METADATA_MAX_AGE_CONFIG, ClusterClient.METADATA_AGE_MS_MAX);
-        Admin created = Admin.create(settings);
-        closeAtStop(() -> created.close(Duration.ZERO));
-        return created;
+        return Admin.create(settings);
     }
 
     /** Returns the snapshots of topics and groups. */
@@ -96,6 +128,11 @@ public final class ConsoleContext implements AutoCloseable {
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         return settings;
+    }
+
+    /** Returns the settings for a consumer as a login that never ends. */
+    public BrokerLogin consumerLogin() {
+        return consumerLogin;
     }
 
     /** Returns a modifiable copy of the settings for a producer. */
@@ -118,6 +155,13 @@ public final class ConsoleContext implements AutoCloseable {
     /** Returns one URL, or several with commas; empty when the node has no registry. They may contain a password. */
     public Optional<String> schemaRegistryUrl() {
         return Optional.ofNullable(schemaRegistryUrl);
+    }
+
+    /** Returns the registry's address for users, without a login; empty without a registry, and if it is that of the console. */
+    public Optional<String> shownRegistryUrl() {
+        return schemaRegistryUrl()
+                .filter(url -> !privateRegistry)
+                .map(url -> url.replaceAll("(?<=://)((?!://).)*@", ""));
     }
 
     /** Returns the settings of a registry's client, with the login of the worker or its converter; empty without a registry. */

@@ -94,7 +94,7 @@ class PeersTest extends BrowserCase {
                 "rest.advertised.port", Integer.toString(number),
                 "job.state.dir", folder.resolve("state-" + number).toString()));
         var worker = new ConnectWorker(config);
-        var console = new ConsoleContext(config, null, () -> worker);
+        var console = new ConsoleContext(config, null, false, () -> worker);
         worker.onPeerCall(request -> PeerAnswers.answer(console, request));
         console.closeAtStop(worker).start();
         return console;

@@ -1,10 +1,15 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.console.ConsoleContext;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import org.apache.kafka.clients.CommonClientConfigs;
 
 /** Describes the node that serves the page. */
 @Path("/console/api/about")
@@ -21,11 +26,16 @@ public final class AboutResource {
     }
 
     @GET
-    public About about() {
+    @Needs(HttpRole.LOOK)
+    public About about(@Context Caller caller) {
         return new About(
                 context.hasWorker(),
                 context.schemaRegistryUrl().isPresent(),
-                context.bootstrapServers(),
-                context.schemaRegistryUrl().orElse("").replaceAll("(?<=://)((?!://).)*@", ""));
+                // Users may log in on another listener than the process.
+                caller.login()
+                        .map(login -> String.valueOf(
+                                login.clientSettings().get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)))
+                        .orElseGet(context::bootstrapServers),
+                context.shownRegistryUrl().orElse(""));
     }
 }

@@ -1,5 +1,8 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.answer.ConfigValidation.Definition;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.console.ConsoleContext;
@@ -46,9 +49,11 @@ public final class ConnectorsResource {
     }
 
     @GET
-    public Page list(@Context UriInfo uri, @QueryParam("type") @Nullable String type) {
+    @Needs(HttpRole.LOOK)
+    public Page list(@Context Caller caller, @Context UriInfo uri, @QueryParam("type") @Nullable String type) {
         ListQuery query = ListQuery.of(uri);
-        List<ConnectorRow> all = views().rows(ConnectorType.JOB.toString().equals(type));
+        List<ConnectorRow> all =
+                views().rows(caller, ConnectorType.JOB.toString().equals(type));
         List<ConnectorRow> found = all.stream()
                 .filter(row -> type == null || row.type().toString().equals(type))
                 .filter(row -> query.finds(row.name()) || query.finds(Objects.requireNonNullElse(row.deployment(), "")))
@@ -66,13 +71,15 @@ public final class ConnectorsResource {
 
     @GET
     @Path("details")
-    public ConnectorDetails details(@QueryParam("name") @Nullable String name) {
-        return views().details(Parameters.required("name", name));
+    @Needs(HttpRole.LOOK)
+    public ConnectorDetails details(@Context Caller caller, @QueryParam("name") @Nullable String name) {
+        return views().details(caller, Parameters.required("name", name));
     }
 
     /** Returns the values that a plugin's settings allow, which Connect's definitions lack. */
     @GET
     @Path("allowed-values")
+    @Needs(HttpRole.LOOK)
     public Map<String, List<String>> allowedValues(@QueryParam("plugin") @Nullable String plugin) {
         return context.worker().views().pluginConfig(Parameters.required("plugin", plugin)).stream()
                 .filter(setting -> !setting.allowedValues().isEmpty())
@@ -81,6 +88,7 @@ public final class ConnectorsResource {
 
     @POST
     @Path("preview")
+    @Needs(HttpRole.ADMINISTER)
     public List<List<Stage>> preview(@Nullable Map<String, String> body) {
         Map<String, String> config = Parameters.required("config", body);
         config.forEach((name, value) -> Parameters.required("value of " + name, value));

@@ -1,6 +1,10 @@
 package dev.millrace.console.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Catalog;
 import dev.millrace.console.cluster.ClusterException;
@@ -11,6 +15,7 @@ import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.groups.OffsetMove;
 import dev.millrace.console.cluster.groups.Place;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.identity.Identity;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -24,11 +29,13 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, describes, resets and deletes groups. */
+/** Lists and describes groups as the server, and resets and deletes them as the user. */
 @Path("/console/api/groups")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -70,6 +77,7 @@ public final class GroupsResource {
 
     /** Returns a page of all groups, or of those with offsets in a topic, with their lag in that topic. */
     @GET
+    @Needs(HttpRole.LOOK)
     public @Nullable Listing list(@Context UriInfo uri, @QueryParam("topic") @Nullable String topic) {
         ListQuery query = ListQuery.of(uri);
         Comparator<GroupSummary> order = query.order(GroupSummary.ORDERS);
@@ -90,34 +98,60 @@ public final class GroupsResource {
 
     @GET
     @Path("details")
-    public @Nullable Aged<GroupDetails> details(@QueryParam("name") @Nullable String name) {
-        return Aged.of(details.get(Parameters.required("name", name), SharedCluster.deadline()));
+    @Needs(HttpRole.LOOK)
+    public @Nullable Aged<GroupDetails> details(@QueryParam("name") @Nullable String group) {
+        String name = Parameters.required("name", group);
+        return Aged.of(Identity.ofServer(context)
+                .needing(
+                        List.of(Right.onGroup(AclOperation.DESCRIBE, name)),
+                        () -> details.get(name, SharedCluster.deadline())));
     }
 
     @POST
     @Path("reset")
-    public List<OffsetMove> reset(@QueryParam("name") @Nullable String group, @Nullable Reset body) {
+    @Needs(HttpRole.OPERATE)
+    public List<OffsetMove> reset(
+            @Context Caller caller, @QueryParam("name") @Nullable String group, @Nullable Reset body) {
         Reset reset = Parameters.required("body", body);
+        String name = Parameters.required("name", group);
+        List<String> named = Objects.requireNonNullElse(reset.topics(), List.of());
+        List<String> topics = named.isEmpty() && caller.isLoggedIn() ? topicsOf(name) : named;
+        List<Right> needed = Stream.concat(
+                        Stream.of(Right.onGroup(AclOperation.READ, name)),
+                        topics.stream().map(topic -> Right.onTopic(AclOperation.READ, topic)))
+                .toList();
         return change(
-                group,
+                caller,
+                name,
+                needed,
                 reset.dryRun(),
-                (changes, name) -> changes.reset(
-                        name,
-                        reset.place(),
-                        Objects.requireNonNullElse(reset.topics(), List.of()),
-                        Objects.requireNonNullElse(reset.partitions(), List.of())));
+                changes -> changes.reset(
+                        name, reset.place(), topics, Objects.requireNonNullElse(reset.partitions(), List.of())));
     }
 
     @DELETE
-    public GroupSummary delete(@QueryParam("name") @Nullable String group) {
-        return change(
-                group, false, (changes, name) -> changes.delete(List.of(name)).get(0));
+    @Needs(HttpRole.OPERATE)
+    public GroupSummary delete(@Context Caller caller, @QueryParam("name") @Nullable String group) {
+        String name = Parameters.required("name", group);
+        return change(caller, name, List.of(Right.onGroup(AclOperation.DELETE, name)), false, changes -> changes.delete(
+                        List.of(name))
+                .get(0));
     }
 
-    private <T> T change(@Nullable String group, boolean dryRun, BiFunction<GroupChanges, String, T> action) {
-        String name = Parameters.required("name", group);
+    /** Returns the topics that the page shows. The brokers would hide some from the user, and a reset would leave those out. */
+    private List<String> topicsOf(String group) {
+        return Identity.ofServer(context)
+                .needing(
+                        List.of(Right.onGroup(AclOperation.DESCRIBE, group)),
+                        () -> List.copyOf(
+                                context.cluster().group(group).group().topics().keySet()));
+    }
+
+    private <T> T change(
+            Caller caller, String name, List<Right> needed, boolean dryRun, Function<GroupChanges, T> action) {
+        Identity user = Identity.of(caller, context);
         try {
-            return action.apply(context.cluster().groupSource().changes(dryRun), name);
+            return user.needing(needed, () -> user.withGroups(groups -> action.apply(groups.changes(dryRun))));
         } finally {
             if (!dryRun) {
                 context.cluster().groups().invalidate(name);

@@ -1,5 +1,7 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.console.history.Figures;
 import dev.millrace.console.history.LastHour;
 import jakarta.ws.rs.GET;
@@ -21,6 +23,7 @@ public final class HistoryResource {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public Figures history(@QueryParam("connector") @Nullable String connector) {
         return connector == null ? lastHour.node() : lastHour.connector(connector);
     }

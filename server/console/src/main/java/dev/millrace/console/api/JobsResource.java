@@ -1,9 +1,14 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Snapshots;
 import dev.millrace.console.cluster.groups.GroupDetails;
 import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.console.identity.Identity;
 import dev.millrace.console.jobs.JobDetails;
 import dev.millrace.console.jobs.LocalJob;
 import dev.millrace.console.jobs.StoreAnswer;
@@ -13,8 +18,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the inside of a job. Its state, figures and actions have the routes of a connector. */
@@ -35,22 +42,30 @@ public final class JobsResource {
 
     @GET
     @Path("details")
-    public JobDetails details(@QueryParam("name") @Nullable String name) {
-        return JobDetails.of(job(name), peers);
+    @Needs(HttpRole.LOOK)
+    public JobDetails details(@Context Caller caller, @QueryParam("name") @Nullable String name) {
+        JobDetails details = JobDetails.of(job(name), peers);
+        return caller.has(HttpRole.ADMINISTER) ? details : details.withoutRecords();
     }
 
     /** Answers null while the job's group is read for the first time. */
     @GET
     @Path("tasks")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<TaskRow>> tasks(@QueryParam("name") @Nullable String name) {
         LocalJob job = job(name);
-        Aged<GroupDetails> group = Aged.of(groups.get(job.config().applicationId(), SharedCluster.deadline()));
+        String id = job.config().applicationId();
+        Aged<GroupDetails> group = Aged.of(Identity.ofServer(context)
+                .needing(
+                        List.of(Right.onGroup(AclOperation.DESCRIBE, id)),
+                        () -> groups.get(id, SharedCluster.deadline())));
         return group == null ? null : new Aged<>(TaskRow.of(job, group.value().partitions(), peers), group.ageMs());
     }
 
-    /** Returns the rows of a key, or without one some rows of any keys. */
+    /** Returns the rows of a key, or without one some rows of any keys. No ACL covers a store. */
     @GET
     @Path("rows")
+    @Needs(HttpRole.ADMINISTER)
     public StoreAnswer rows(
             @QueryParam("name") @Nullable String name,
             @QueryParam("store") @Nullable String store,

@@ -1,5 +1,7 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.layout.Layout;
 import dev.millrace.console.layout.Layouts;
@@ -24,6 +26,7 @@ public final class LayoutResource {
     }
 
     @POST
+    @Needs(HttpRole.LOOK)
     public Layout layout(@Nullable Shape shape) {
         if (shape == null) {
             throw RequestRefusedException.badRequest("The body is empty: send the graph's nodes and edges");

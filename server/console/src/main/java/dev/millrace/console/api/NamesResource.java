@@ -1,5 +1,7 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
@@ -33,6 +35,7 @@ public final class NamesResource {
 
     @GET
     @Produces("text/plain;charset=utf-8")
+    @Needs(HttpRole.LOOK)
     public String list(@PathParam("kind") String kind) throws ExecutionException, InterruptedException {
         return names(kind)
                 .filter(name -> !UNPRINTABLE.matcher(name).find())

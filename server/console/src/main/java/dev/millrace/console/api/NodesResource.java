@@ -1,5 +1,8 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Setting;
 import dev.millrace.console.cluster.Snapshot;
@@ -9,6 +12,7 @@ import dev.millrace.console.cluster.nodes.TroubledPartition;
 import dev.millrace.console.cluster.nodes.WorkerLoad;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.cluster.shared.SharedNodes;
+import dev.millrace.console.identity.Identity;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -17,6 +21,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the brokers, the controllers and the workers. */
@@ -38,15 +44,18 @@ public final class NodesResource {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public SharedNodes.@Nullable Overview overview() {
-        return nodes().overview(SharedCluster.deadline()).orElse(null);
+        return needing(AclOperation.DESCRIBE, () -> nodes().overview(SharedCluster.deadline()))
+                .orElse(null);
     }
 
     @GET
     @Path("partitions")
+    @Needs(HttpRole.LOOK)
     public @Nullable Troubled troubled(@Context UriInfo uri) {
         ListQuery query = ListQuery.of(uri);
-        return nodes().troubled(SharedCluster.deadline())
+        return needing(AclOperation.DESCRIBE, () -> nodes().troubled(SharedCluster.deadline()))
                 .map(all -> all.stream()
                         .filter(partition -> query.finds(partition.topic()))
                         .toList())
@@ -58,14 +67,22 @@ public final class NodesResource {
 
     @GET
     @Path("settings")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<Setting>> settings(@QueryParam("id") @Nullable String id) {
-        return Aged.of(settings.get(Parameters.required("id", id), SharedCluster.deadline()));
+        return Aged.of(needing(
+                AclOperation.DESCRIBE_CONFIGS,
+                () -> settings.get(Parameters.required("id", id), SharedCluster.deadline())));
     }
 
     @GET
     @Path("workers")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<WorkerLoad>> workers() {
         return Aged.of(workerSnapshot().get(SharedCluster.deadline()));
+    }
+
+    private <T> T needing(AclOperation operation, Supplier<T> read) {
+        return Identity.ofServer(context).needing(List.of(Right.onCluster(operation)), read);
     }
 
     private synchronized SharedNodes nodes() {

@@ -3,6 +3,8 @@ package dev.millrace.console.api;
 import static dev.millrace.console.offsets.OffsetEntry.offsetText;
 import static dev.millrace.console.offsets.OffsetEntry.partitionText;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
@@ -87,6 +89,7 @@ public final class OffsetsResource {
 
     /** Returns null while the brokers have yet to answer. */
     @GET
+    @Needs(HttpRole.LOOK)
     public @Nullable Listing list(@QueryParam("name") @Nullable String name) {
         return listings.get(Parameters.required("name", name), SharedCluster.deadline())
                 .map(Snapshot.Taken::value)
@@ -108,6 +111,7 @@ public final class OffsetsResource {
     }
 
     @POST
+    @Needs(HttpRole.OPERATE)
     public Outcome change(@Nullable Request body) throws InterruptedException {
         Request request = Parameters.required("body", body);
         String name = Parameters.required("name", request.name());

@@ -1,5 +1,9 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.rest.ConnectorRecords;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Deadline;
@@ -18,6 +22,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
@@ -48,16 +53,19 @@ public final class PipelinesResource {
     }
 
     @GET
-    public @Nullable Aged<List<PipelineSummary>> list() {
+    @Needs(HttpRole.LOOK)
+    public @Nullable Aged<List<PipelineSummary>> list(@Context Caller caller) {
         return answer(SharedCluster.deadline(), all -> all.stream()
-                .map(PipelineSummary::of)
+                .map(pipeline -> PipelineSummary.of(shown(caller, pipeline)))
                 .sorted(PipelineSummary.WORST_FIRST)
                 .toList());
     }
 
     @GET
     @Path("graph")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<PipelineGraph> graph(
+            @Context Caller caller,
             @QueryParam("name") @Nullable String name,
             @QueryParam("q") @DefaultValue("") String search,
             @QueryParam("page") int page) {
@@ -65,16 +73,21 @@ public final class PipelinesResource {
         return answer(
                 deadline,
                 all -> PipelineGraph.of(
-                        find(all, name),
+                        shown(caller, find(all, name)),
                         search,
                         page,
                         topics -> context.cluster().topics().rows(topics, deadline),
                         counts()::of));
     }
 
-    /** @param index the view's place under {@code show:}, from 0 */
+    /**
+     * Returns rows of a database, which no ACL covers.
+     *
+     * @param index the view's place under {@code show:}, from 0
+     */
     @GET
     @Path("view")
+    @Needs(HttpRole.ADMINISTER)
     public @Nullable Aged<ViewResult> view(@QueryParam("name") @Nullable String name, @QueryParam("index") int index) {
         Deadline deadline = Deadline.after(VIEW_WAIT);
         return Aged.of(snapshot()
@@ -85,6 +98,11 @@ public final class PipelinesResource {
 
     private <T> @Nullable Aged<T> answer(Deadline deadline, Function<List<LivePipeline>, T> part) {
         return Aged.of(snapshot().get(deadline).map(all -> new Snapshot.Taken<>(part.apply(all.value()), all.atMs())));
+    }
+
+    private LivePipeline shown(Caller caller, LivePipeline pipeline) {
+        return pipeline.withMessagesOf(
+                part -> ConnectorRecords.showsMessages(caller, context.worker(), part.name(), part.type()));
     }
 
     private synchronized RecordCounts counts() {

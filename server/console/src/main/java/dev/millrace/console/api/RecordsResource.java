@@ -1,7 +1,11 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.identity.Identity;
 import dev.millrace.console.records.Records;
 import dev.millrace.console.records.Search;
 import dev.millrace.console.records.format.Draft;
@@ -13,12 +17,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and sends the records of a topic. */
+/** Reads and sends the records of a topic, as the user. */
 @Path("/console/api/records")
 @Produces(MediaType.APPLICATION_JSON)
 public final class RecordsResource {
@@ -37,12 +41,16 @@ public final class RecordsResource {
     @POST
     @Path("search")
     @Consumes(MediaType.APPLICATION_JSON)
-    public Records.Found search(@QueryParam("topic") @Nullable String topic, @Nullable Search search) {
-        return records().search(open(topic), Parameters.required("search", search));
+    @Needs(HttpRole.LOOK)
+    public Records.Found search(
+            @Context Caller caller, @QueryParam("topic") @Nullable String topic, @Nullable Search search) {
+        return records().search(Identity.of(caller, context), open(topic), Parameters.required("search", search));
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public ShownRecord record(
+            @Context Caller caller,
             @QueryParam("topic") @Nullable String topic,
             @QueryParam("partition") @Nullable Integer partition,
             @QueryParam("offset") @Nullable Long offset,
@@ -51,6 +59,7 @@ public final class RecordsResource {
             @QueryParam("uncommitted") boolean uncommitted) {
         return records()
                 .one(
+                        Identity.of(caller, context),
                         open(topic),
                         Parameters.required("partition", partition),
                         Parameters.required("offset", offset),
@@ -59,9 +68,10 @@ public final class RecordsResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Sent send(@QueryParam("topic") @Nullable String topic, @Nullable Draft draft)
-            throws ExecutionException, InterruptedException {
-        RecordMetadata place = records().send(open(topic), Parameters.required("record", draft));
+    @Needs(HttpRole.OPERATE)
+    public Sent send(@Context Caller caller, @QueryParam("topic") @Nullable String topic, @Nullable Draft draft) {
+        RecordMetadata place =
+                records().send(Identity.of(caller, context), open(topic), Parameters.required("record", draft));
         return new Sent(place.partition(), place.offset());
     }
 

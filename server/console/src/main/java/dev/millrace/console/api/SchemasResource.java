@@ -1,5 +1,7 @@
 package dev.millrace.console.api;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.schemas.SchemaDifference;
@@ -60,6 +62,7 @@ public final class SchemasResource {
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public Listing list(
             @QueryParam("q") @DefaultValue("") String search,
             @QueryParam("offset") int offset,
@@ -79,6 +82,7 @@ public final class SchemasResource {
     /** Returns the subjects of a topic's keys and values that exist. */
     @GET
     @Path("topic")
+    @Needs(HttpRole.LOOK)
     public List<Row> ofTopic(@QueryParam("topic") @Nullable String topic) {
         return Stream.of("-value", "-key")
                 .flatMap(part -> subjects().latest(Parameters.required("topic", topic) + part).stream())
@@ -88,6 +92,7 @@ public final class SchemasResource {
 
     @GET
     @Path("subject")
+    @Needs(HttpRole.LOOK)
     public Subject subject(
             @QueryParam("subject") @Nullable String name, @QueryParam("version") @Nullable Integer version) {
         String subject = Parameters.required("subject", name);
@@ -99,6 +104,7 @@ public final class SchemasResource {
 
     @GET
     @Path("difference")
+    @Needs(HttpRole.LOOK)
     public SchemaDifference difference(
             @QueryParam("subject") @Nullable String name, @QueryParam("from") int from, @QueryParam("to") int to) {
         String subject = Parameters.required("subject", name);
@@ -108,6 +114,7 @@ public final class SchemasResource {
     @PUT
     @Path("compatibility")
     @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(HttpRole.OPERATE)
     public Subjects.Compatibility setCompatibility(@QueryParam("subject") @Nullable String name, @Nullable Level body) {
         String subject = Parameters.required("subject", name);
         String level = Parameters.required("level", body).level();
@@ -123,6 +130,7 @@ public final class SchemasResource {
     @POST
     @Path("check")
     @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(HttpRole.OPERATE)
     public Checked check(@QueryParam("subject") @Nullable String name, Subjects.@Nullable Candidate candidate) {
         try {
             return new Checked(subjects()
@@ -138,6 +146,7 @@ public final class SchemasResource {
     @POST
     @Path("subject")
     @Consumes(MediaType.APPLICATION_JSON)
+    @Needs(HttpRole.OPERATE)
     public Subjects.Registered register(
             @QueryParam("subject") @Nullable String name, Subjects.@Nullable Candidate candidate) {
         return subjects().register(Parameters.required("subject", name), Parameters.required("schema", candidate));
@@ -146,6 +155,7 @@ public final class SchemasResource {
     /** Returns the deleted versions. The registry keeps their schemas for the records that name them. */
     @DELETE
     @Path("subject")
+    @Needs(HttpRole.OPERATE)
     public List<Integer> delete(
             @QueryParam("subject") @Nullable String name, @QueryParam("version") @Nullable Integer version) {
         return subjects().delete(Parameters.required("subject", name), version, false);

@@ -1,5 +1,15 @@
 package dev.millrace.console.api;
 
+import static org.apache.kafka.common.acl.AclOperation.ALTER;
+import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
+import static org.apache.kafka.common.acl.AclOperation.CREATE;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
+
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Catalog;
 import dev.millrace.console.cluster.Setting;
@@ -8,6 +18,7 @@ import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.cluster.topics.TopicChanges;
 import dev.millrace.console.cluster.topics.TopicDetails;
 import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.console.identity.Identity;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -21,10 +32,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, describes and changes topics. */
+/** Lists and describes topics as the server, and changes them as the user. */
 @Path("/console/api/topics")
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
@@ -51,11 +63,12 @@ public final class TopicsResource {
         this.context = context;
         details = new Snapshots<>(name ->
                 context.cluster().snapshot(() -> context.cluster().topicSource().details(name)));
-        settings = new Snapshots<>(
-                name -> context.cluster().snapshot(() -> changes().settings(name)));
+        settings = new Snapshots<>(name -> context.cluster()
+                .snapshot(() -> new TopicChanges(context.cluster().client(), false).settings(name)));
     }
 
     @GET
+    @Needs(HttpRole.LOOK)
     public Catalog.@Nullable Page<TopicSummary> list(@Context UriInfo uri, @QueryParam("internal") boolean internal) {
         ListQuery query = ListQuery.of(uri);
         return context.cluster()
@@ -71,63 +84,95 @@ public final class TopicsResource {
 
     @GET
     @Path("details")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<TopicDetails> details(@QueryParam("name") @Nullable String name) {
-        return Aged.of(details.get(Parameters.required("name", name), SharedCluster.deadline()));
+        return shared(details, name, DESCRIBE);
     }
 
     @GET
     @Path("settings")
+    @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<Setting>> settings(@QueryParam("name") @Nullable String name) {
-        return Aged.of(settings.get(Parameters.required("name", name), SharedCluster.deadline()));
+        return shared(settings, name, DESCRIBE_CONFIGS);
     }
 
     @POST
-    public TopicChanges.Created create(@Nullable Creation body) {
+    @Needs(HttpRole.OPERATE)
+    public TopicChanges.Created create(@Context Caller caller, @Nullable Creation body) {
         Creation topic = Parameters.required("body", body);
-        return change(topic.name(), name -> changes()
-                .create(name, topic.partitions(), topic.replicationFactor(), complete(topic.settings())));
+        return change(
+                caller,
+                topic.name(),
+                List.of(CREATE),
+                (changes, name) -> changes.create(
+                        name, topic.partitions(), topic.replicationFactor(), complete(topic.settings())));
     }
 
     @POST
     @Path("settings")
+    @Needs(HttpRole.OPERATE)
     public List<TopicChanges.SettingChange> configure(
-            @QueryParam("name") @Nullable String topic, @Nullable Configuration body) {
+            @Context Caller caller, @QueryParam("name") @Nullable String topic, @Nullable Configuration body) {
         Configuration wanted = Parameters.required("body", body);
-        return change(topic, name -> changes()
-                .configure(name, complete(wanted.set()), Objects.requireNonNullElse(wanted.unset(), List.of())));
+        return change(
+                caller,
+                topic,
+                List.of(DESCRIBE, ALTER_CONFIGS),
+                (changes, name) -> changes.configure(
+                        name, complete(wanted.set()), Objects.requireNonNullElse(wanted.unset(), List.of())));
     }
 
     @POST
     @Path("partitions")
-    public TopicChanges.Grown grow(@QueryParam("name") @Nullable String topic, @Nullable Growth body) {
-        return change(topic, name -> changes()
-                .grow(name, Parameters.required("body", body).partitions()));
+    @Needs(HttpRole.OPERATE)
+    public TopicChanges.Grown grow(
+            @Context Caller caller, @QueryParam("name") @Nullable String topic, @Nullable Growth body) {
+        return change(
+                caller,
+                topic,
+                List.of(ALTER),
+                (changes, name) ->
+                        changes.grow(name, Parameters.required("body", body).partitions()));
     }
 
     @POST
     @Path("empty")
-    public TopicChanges.Removed empty(@QueryParam("name") @Nullable String topic) {
-        return change(topic, name -> changes().empty(name));
+    @Needs(HttpRole.OPERATE)
+    public TopicChanges.Removed empty(@Context Caller caller, @QueryParam("name") @Nullable String topic) {
+        return change(caller, topic, List.of(AclOperation.DELETE, DESCRIBE_CONFIGS), TopicChanges::empty);
     }
 
     @DELETE
-    public TopicChanges.Removed delete(@QueryParam("name") @Nullable String topic) {
-        return change(topic, name -> changes().delete(List.of(name)).get(0));
+    @Needs(HttpRole.OPERATE)
+    public TopicChanges.Removed delete(@Context Caller caller, @QueryParam("name") @Nullable String topic) {
+        return change(caller, topic, List.of(AclOperation.DELETE), (changes, name) -> changes.delete(List.of(name))
+                .get(0));
     }
 
-    private <T> T change(@Nullable String topic, Function<String, T> action) {
+    private <T> @Nullable Aged<T> shared(Snapshots<T> snapshots, @Nullable String topic, AclOperation needed) {
         String name = Parameters.required("name", topic);
+        return Aged.of(Identity.ofServer(context)
+                .needing(List.of(Right.onTopic(needed, name)), () -> snapshots.get(name, SharedCluster.deadline())));
+    }
+
+    private <T> T change(
+            Caller caller,
+            @Nullable String topic,
+            List<AclOperation> needed,
+            BiFunction<TopicChanges, String, T> action) {
+        String name = Parameters.required("name", topic);
+        Identity user = Identity.of(caller, context);
         try {
-            return action.apply(name);
+            return user.needing(
+                    needed.stream()
+                            .map(operation -> Right.onTopic(operation, name))
+                            .toList(),
+                    () -> user.withClient(client -> action.apply(new TopicChanges(client, false), name)));
         } finally {
             context.cluster().invalidateTopic(name);
             details.invalidate(name);
             settings.invalidate(name);
         }
-    }
-
-    private TopicChanges changes() {
-        return new TopicChanges(context.cluster().client(), false);
     }
 
     private static Map<String, String> complete(@Nullable Map<String, String> settings) {

@@ -1,11 +1,15 @@
 package dev.millrace.console.connectors;
 
+import dev.millrace.connect.access.Caller;
+import dev.millrace.connect.rest.ConnectorRecords;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
+import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.Snapshot;
@@ -30,6 +34,9 @@ public final class ConnectorViews {
     private static final Duration WAIT = Duration.ofMillis(300);
     private static final Duration LAGS_TIME_MAX = Duration.ofSeconds(2);
 
+    /** The state of a connector, with the messages that a caller may see. */
+    private record Shown(ConnectorStatus status, StatusDetails details) {}
+
     private final ConnectWorker worker;
     private final Snapshot<Map<String, String>> owners;
     private final Snapshot<Map<String, Long>> committedLags;
@@ -41,23 +48,24 @@ public final class ConnectorViews {
     }
 
     /** Returns the jobs, or else the sources and sinks. */
-    public List<ConnectorRow> rows(boolean jobs) {
+    public List<ConnectorRow> rows(Caller caller, boolean jobs) {
         Deadline deadline = Deadline.after(WAIT);
         Map<String, String> deployments = known(owners, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
         List<ConnectorRow> rows = EachConnector.read(worker, name -> {
             StatusDetails details = worker.views().measuredDetails(name);
-            return row(details.lag() == null ? details.withLag(lags.get(name)) : details, deployments);
+            return row(shown(caller, details.lag() == null ? details.withLag(lags.get(name)) : details), deployments);
         });
         rows.removeIf(row -> (row.type() == ConnectorType.JOB) != jobs);
         return rows;
     }
 
     /** Describes a connector; status 404 if there is none. */
-    public ConnectorDetails details(String name) {
+    public ConnectorDetails details(Caller caller, String name) {
         worker.catchUp();
         Map<String, String> deployments = known(owners, Deadline.after(WAIT));
-        StatusDetails details = worker.views().statusDetails(name);
+        Shown shown = shown(caller, worker.views().statusDetails(name));
+        StatusDetails details = shown.details();
         Map<String, String> config = worker.config(name);
         List<StatusDetails.Part> parts = details.parts().toList();
         Set<String> topics = new TreeSet<>(worker.settings().topicTracking() ? worker.topics(name) : Set.of());
@@ -65,21 +73,29 @@ public final class ConnectorViews {
             topics.addAll(ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS)));
         }
         return new ConnectorDetails(
-                row(details, deployments),
+                row(shown, deployments),
                 worker.targetState(name),
                 ConfigSecrets.of(worker).masked(config),
                 parts,
-                Failure.in(worker.status(name)),
+                Failure.in(shown.status()),
                 PastFailure.in(parts),
                 topics);
     }
 
-    private ConnectorRow row(StatusDetails details, Map<String, String> deployments) {
+    private Shown shown(Caller caller, StatusDetails details) {
+        ConnectorStatus status = worker.status(details.name());
+        return ConnectorRecords.showsMessages(caller, worker, details.name(), details.type())
+                ? new Shown(status, details)
+                : new Shown(WithoutMessages.of(status), WithoutMessages.of(details));
+    }
+
+    private ConnectorRow row(Shown shown, Map<String, String> deployments) {
+        StatusDetails details = shown.details();
         String name = details.name();
         return ConnectorRow.of(
                 details,
                 worker.config(name).getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""),
-                Health.of(worker.targetState(name), worker.status(name), details, UnaryOperator.identity()),
+                Health.of(worker.targetState(name), shown.status(), details, UnaryOperator.identity()),
                 deployments.get(name));
     }
 

@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,8 @@ public record Health(State state, @Nullable String cause) {
     private static final long STALLED_MS = 10_000;
 
     private static final int CAUSE_LENGTH_MAX = 1_000;
+
+    private static final String BLOCKED = "A call of its plugin does not return";
 
     /** From the worst to the best. */
     public enum State {
@@ -64,6 +67,13 @@ public record Health(State state, @Nullable String cause) {
                 .orElseThrow();
     }
 
+    /** Returns the health without the message of an error. The causes of the other states are the console's own words. */
+    public Health withoutMessage() {
+        return state.isTrouble() && !BLOCKED.equals(cause)
+                ? new Health(state, WithoutMessages.textOrNull(cause))
+                : this;
+    }
+
     private static Health failed(String cause) {
         return new Health(
                 State.FAILED, cause.length() > CAUSE_LENGTH_MAX ? cause.substring(0, CAUSE_LENGTH_MAX) + "…" : cause);
@@ -94,7 +104,7 @@ public record Health(State state, @Nullable String cause) {
         Activity.Flow flow = part.activity().flow();
         String error = flow.lastError();
         if (part.activity().blockedSince() != null) {
-            return new Health(State.STALLED, "A call of its plugin does not return");
+            return new Health(State.STALLED, BLOCKED);
         }
         boolean behind = Objects.requireNonNullElse(flow.lag(), 0L) > 0;
         boolean still = Objects.requireNonNullElse(part.msSinceProgress(), STALLED_MS) >= STALLED_MS;

@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param views with their passwords
  */
 public record LivePipeline(@Nullable String name, boolean local, List<Part> parts, List<Pipeline.View> views) {
+
+    /** Returns the pipeline with the messages of errors and warnings of these parts only. */
+    public LivePipeline withMessagesOf(Predicate<Part> shown) {
+        return new LivePipeline(
+                name,
+                local,
+                parts.stream()
+                        .map(part -> shown.test(part) ? part : part.withoutMessages())
+                        .toList(),
+                views);
+    }
 
     /** Leaves out the views. */
     @Override

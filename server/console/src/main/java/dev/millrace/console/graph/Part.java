@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import dev.millrace.console.connectors.Health;
 import java.util.Comparator;
 import java.util.List;
@@ -34,4 +35,18 @@ public record Part(
             .thenComparing(part -> !part.health().state().isTrouble())
             .thenComparing(Part::type)
             .thenComparing(Part::name);
+
+    Part withoutMessages() {
+        return new Part(
+                name,
+                label,
+                type,
+                plugin,
+                group,
+                health.withoutMessage(),
+                throughput.withoutMessage(),
+                workers,
+                WithoutMessages.texts(warnings).stream().distinct().toList(),
+                wiring);
+    }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.console.cluster.Deadline;
+import dev.millrace.console.cluster.ReadableTopics;
 import dev.millrace.console.cluster.Snapshot;
 import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.cluster.topics.TopicSummary;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -42,6 +44,7 @@ public final class RecordCounts {
     private record Counted(long offsets, long records) {}
 
     private final Map<String, Object> settings;
+    private final ReadableTopics readable;
     private final Map<String, Counted> counted = new ConcurrentHashMap<>();
 
     /** The offsets of the topics that are to be counted. */
@@ -52,6 +55,7 @@ public final class RecordCounts {
     public RecordCounts(SharedCluster cluster, Map<String, Object> consumerSettings) {
         settings = new HashMap<>(consumerSettings);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        readable = new ReadableTopics(cluster.client());
         counting = cluster.snapshot(this::countWanted);
     }
 
@@ -80,8 +84,14 @@ public final class RecordCounts {
             counted.clear();
         }
         Deadline turn = Deadline.after(TURN);
+        List<String> asked = List.copyOf(wanted.keySet());
+        Set<String> topics = readable.among(asked, turn);
+        asked.stream().filter(topic -> !topics.contains(topic)).forEach(wanted::remove);
+        if (topics.isEmpty()) {
+            return true;
+        }
         try (Consumer<byte[], byte[]> reader = RecordClients.reader(settings)) {
-            for (String topic : List.copyOf(wanted.keySet())) {
+            for (String topic : topics) {
                 long offsets = requireNonNull(wanted.remove(topic));
                 var records = new AtomicLong();
                 TopicScan.read(
@@ -93,6 +103,7 @@ public final class RecordCounts {
             }
             return true;
         } catch (KafkaException e) {
+            readable.onFailure(e);
             LOG.debug("Topics keep their estimates: error={}", e.toString());
             return false;
         }

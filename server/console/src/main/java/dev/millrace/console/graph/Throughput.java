@@ -2,6 +2,7 @@ package dev.millrace.console.graph;
 
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.connect.worker.answer.WithoutMessages;
 import dev.millrace.console.connectors.Traces;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,10 @@ public record Throughput(
                         .findFirst()
                         .map(Traces::plain)
                         .orElse(null));
+    }
+
+    Throughput withoutMessage() {
+        return new Throughput(records, recordsPerSecond, lag, failedRecords, WithoutMessages.textOrNull(lastError));
     }
 
     Throughput withLag(@Nullable Long committed) {

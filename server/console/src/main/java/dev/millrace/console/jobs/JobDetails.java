@@ -50,4 +50,24 @@ public record JobDetails(
                                 .toList(),
                 dropped.tallies());
     }
+
+    /** Returns the details without the keys and values of the dropped records. */
+    public JobDetails withoutRecords() {
+        return new JobDetails(
+                applicationId,
+                missing,
+                operators,
+                stores,
+                dropped.stream().map(JobDetails::withoutRecords).toList());
+    }
+
+    private static DroppedRecords.Tally withoutRecords(DroppedRecords.Tally tally) {
+        return new DroppedRecords.Tally(
+                tally.operator(),
+                tally.reason(),
+                tally.count(),
+                tally.samples().stream()
+                        .map(sample -> new DroppedRecords.Sample(null, null, sample.timestampMs(), sample.position()))
+                        .toList());
+    }
 }

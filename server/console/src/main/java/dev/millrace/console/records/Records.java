@@ -1,7 +1,9 @@
 package dev.millrace.console.records;
 
+import dev.millrace.connect.access.Right;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
+import dev.millrace.console.identity.Identity;
 import dev.millrace.console.records.format.Codecs;
 import dev.millrace.console.records.format.Draft;
 import dev.millrace.console.records.format.RecordDecoder;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,11 +29,13 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the pages' requests for records. It keeps nothing about a reader between two requests. Any thread. */
+/** Answers the pages' requests for records. It keeps no record between two requests, and a cursor has only offsets. Any thread. */
 public final class Records implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -63,22 +68,16 @@ public final class Records implements AutoCloseable {
             String ends,
             int partitions) {}
 
-    private final ConsoleContext context;
     private final Codecs codecs;
     private final ConsumerPool consumers;
     private final Object largeRecord = new Object();
 
     public Records(ConsoleContext context) {
-        this.context = context;
         this.codecs = new Codecs(context.registrySettings());
-        this.consumers = new ConsumerPool(own -> {
-            Map<String, Object> settings = context.consumerSettings();
-            settings.putAll(own);
-            return new ScanConsumer(settings, PART_BYTES_MAX);
-        });
+        this.consumers = new ConsumerPool(settings -> new ScanConsumer(settings, PART_BYTES_MAX));
     }
 
-    public Found search(String topic, Search search) {
+    public Found search(Identity reader, String topic, Search search) {
         Search.View view = search.view();
         RecordDecoder decoder = codecs.decoder(view.keyFormat(), view.valueFormat());
         Supplier<Predicate<ConsumerRecord<byte[], byte[]>>> filters =
@@ -89,7 +88,7 @@ public final class Records implements AutoCloseable {
         Function<ConsumerRecord<byte[], byte[]>, Boolean> matches = filter::test;
         var query = new Scan.Query(topic, search.partition(), record -> decode(record, matches), search.pageSize());
         Start start = search.start(Instant.now());
-        return consumers.use(view.uncommitted(), consumer -> {
+        return read(reader, topic, view, consumer -> {
             Scan scan = scan(consumer, query, start);
             Scan.Page page = scan.next(query.pageSize());
             Stream<ShownRecord> shown = page.records().stream().map(record -> decode(record, decoder::show));
@@ -109,10 +108,10 @@ public final class Records implements AutoCloseable {
     }
 
     /** Returns a record with its whole texts, up to the size that the console decodes. */
-    public ShownRecord one(String topic, int partition, long offset, Search.View view) {
+    public ShownRecord one(Identity reader, String topic, int partition, long offset, Search.View view) {
         var query = new Scan.Query(topic, partition, record -> true, 1);
         List<ConsumerRecord<byte[], byte[]>> found =
-                consumers.use(view.uncommitted(), consumer -> scan(consumer, query, new Start.AtOffset(offset))
+                read(reader, topic, view, consumer -> scan(consumer, query, new Start.AtOffset(offset))
                         .next(1)
                         .records());
         if (found.isEmpty() || found.get(0).offset() != offset) {
@@ -121,6 +120,12 @@ public final class Records implements AutoCloseable {
                             + ": it is deleted, compacted away, not committed, or not written yet");
         }
         return decode(found.get(0), codecs.decoder(view.keyFormat(), view.valueFormat())::show);
+    }
+
+    private <T> T read(Identity reader, String topic, Search.View view, Function<Consumer<byte[], byte[]>, T> work) {
+        return reader.needing(
+                List.of(Right.onTopic(AclOperation.READ, topic)),
+                () -> consumers.use(reader.consumerLogin(), view.uncommitted(), work));
     }
 
     private <T> T decode(ConsumerRecord<byte[], byte[]> record, Function<ConsumerRecord<byte[], byte[]>, T> decoding) {
@@ -141,14 +146,23 @@ public final class Records implements AutoCloseable {
         return RecordLines.write(topic, record);
     }
 
+    public RecordMetadata send(Identity writer, String topic, Draft draft) {
+        return writer.needing(List.of(Right.onTopic(AclOperation.WRITE, topic)), () -> produce(writer, topic, draft));
+    }
+
     /** Sends a record with a producer of its own, so that none stays open. */
-    public RecordMetadata send(String topic, Draft draft) throws ExecutionException, InterruptedException {
-        Partitions partitions = consumers.use(false, consumer -> Partitions.of(consumer, topic, TIMEOUT));
-        Map<String, Object> settings = context.producerSettings();
+    private RecordMetadata produce(Identity writer, String topic, Draft draft) {
+        Partitions partitions =
+                consumers.use(writer.consumerLogin(), false, consumer -> Partitions.of(consumer, topic, TIMEOUT));
+        Map<String, Object> settings = writer.producerSettings();
         settings.putAll(Sender.settings(TIMEOUT));
         var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
         try (var sender = new Sender(producer, partitions, codecs.encoder(topic))) {
             return sender.send(sender.prepare(draft)).get();
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
         }
     }
 

@@ -85,7 +85,9 @@ public final class Sender implements AutoCloseable {
             return new NetworkException(
                     "the brokers have not acknowledged the record in time, and may still store it: check the topic");
         }
-        return RequestRefusedException.badRequest("the brokers refuse the record: " + failure.getMessage());
+        var refusal = RequestRefusedException.badRequest("the brokers refuse the record: " + failure.getMessage());
+        refusal.initCause(failure);
+        return refusal;
     }
 
     /** Waits for the answers to all records. */

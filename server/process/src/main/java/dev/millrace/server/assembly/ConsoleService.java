@@ -52,17 +52,19 @@ final class ConsoleService implements AutoCloseable {
      *
      * @param restApi the resources of Connect's REST API, whose extensions guard the console too
      * @param registryUrl null when the process has no schema registry
+     * @param privateRegistry whether that address serves this process alone
      */
-    void serve(Set<Object> restApi, @Nullable String registryUrl) {
+    void serve(Set<Object> restApi, @Nullable String registryUrl, boolean privateRegistry) {
+        Supplier<ConsoleContext> console = () -> open(registryUrl, privateRegistry);
         if (access != ConsoleAccess.OFF) {
             lastHour.start();
             if (connect.isHere()) {
-                connect.unstarted().onPeerCall(request -> PeerAnswers.answer(open(registryUrl), request));
+                connect.unstarted().onPeerCall(request -> PeerAnswers.answer(console.get(), request));
             }
         }
         routes.serve(
                 () -> {
-                    Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl)));
+                    Set<Object> resources = new HashSet<>(ConsoleResources.of(console.get()));
                     resources.add(RecordedLastHour.resource(lastHour));
                     for (Object resource : restApi) {
                         if (resource instanceof ExtensionComponents) {
@@ -72,10 +74,10 @@ final class ConsoleService implements AutoCloseable {
                     }
                     return resources;
                 },
-                () -> open(registryUrl).preload());
+                () -> console.get().preload());
     }
 
-    private synchronized ConsoleContext open(@Nullable String registryUrl) {
+    private synchronized ConsoleContext open(@Nullable String registryUrl, boolean privateRegistry) {
         if (closed) {
             throw new IllegalStateException("The console is being stopped");
         }
@@ -85,10 +87,11 @@ final class ConsoleService implements AutoCloseable {
         if (connect.isHere()) {
             WorkerConfig config = connect.unstarted().settings();
             Supplier<ConnectWorker> worker = connect::worker;
-            context = new ConsoleContext(config, config.schemaRegistryUrl(), worker);
+            String url = config.schemaRegistryUrl();
+            context = new ConsoleContext(config, url, privateRegistry && url.equals(registryUrl), worker);
         } else {
             WorkerConfig config = ConnectService.workerConfig(settings, broker.bootstrapServers());
-            context = new ConsoleContext(config, registryUrl, null);
+            context = new ConsoleContext(config, registryUrl, privateRegistry, null);
         }
         return context;
     }

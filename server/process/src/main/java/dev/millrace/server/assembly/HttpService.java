@@ -207,7 +207,7 @@ class HttpService {
             rest.serve(() -> resources);
         }
         if (hasConsole()) {
-            console.serve(resources, schemaRegistryUrl().orElse(null));
+            console.serve(resources, schemaRegistryUrl().orElse(null), forOwnClients != null);
         }
         // A REST extension's login guards the metrics too, since they name the connectors.
         metrics.serve(

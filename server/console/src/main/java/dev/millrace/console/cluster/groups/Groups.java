@@ -33,7 +33,7 @@ public final class Groups implements Catalog.Source<GroupSummary> {
      */
     public Groups(ClusterClient client, Map<String, Object> consumerSettings) {
         this.client = client;
-        this.probe = new MarkerProbe(consumerSettings);
+        this.probe = new MarkerProbe(client, consumerSettings);
     }
 
     /** Returns the groups of the brokers that answer. */

@@ -1,6 +1,8 @@
 package dev.millrace.console.cluster.groups;
 
+import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.Deadline;
+import dev.millrace.console.cluster.ReadableTopics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -69,9 +71,11 @@ final class MarkerProbe {
     private record Contents(Uuid topicId, long recordAt, long emptyFrom, long emptyEnd) {}
 
     private final Map<String, Object> settings;
+    private final ReadableTopics readable;
     private final Map<TopicPartition, Contents> known = new ConcurrentHashMap<>();
 
-    MarkerProbe(Map<String, Object> consumerSettings) {
+    MarkerProbe(ClusterClient client, Map<String, Object> consumerSettings) {
+        readable = new ReadableTopics(client);
         settings = new HashMap<>(consumerSettings);
         settings.putAll(SETTINGS);
     }
@@ -90,6 +94,9 @@ final class MarkerProbe {
                 .filter(this::needsFetch)
                 .flatMap(range -> Stream.of(range, range.last(TAIL)))
                 .collect(Collectors.toCollection(HashSet::new));
+        Set<String> topics = readable.among(
+                open.stream().map(range -> range.partition().topic()).collect(Collectors.toSet()), deadline);
+        open.removeIf(range -> !topics.contains(range.partition().topic()));
         if (!open.isEmpty()) {
             fetchAll(open, brokers, deadline);
         }
@@ -116,6 +123,7 @@ final class MarkerProbe {
             }
         } catch (KafkaException e) {
             // The user may lack the right to read, or retention has passed the position. The offsets then count as lag.
+            readable.onFailure(e);
             LOG.debug("Lag includes transaction markers: error={}", e.toString());
         } finally {
             consumer.close(CloseOptions.timeout(CLOSE));

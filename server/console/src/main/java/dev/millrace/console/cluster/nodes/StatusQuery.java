@@ -1,12 +1,15 @@
 package dev.millrace.console.cluster.nodes;
 
 import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.console.cluster.ClusterException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
@@ -16,6 +19,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -70,13 +74,25 @@ public final class StatusQuery {
                 .values();
         Map<Integer, String> roles = new HashMap<>();
         for (var response : responses.entrySet()) {
-            client.getUnless(RetriableException.class, "describe a broker", response.getValue())
-                    .map(config -> Optional.ofNullable(config.get("process.roles"))
-                            .map(ConfigEntry::value)
-                            .orElse(""))
+            roles(client, response.getValue())
                     .ifPresent(
                             value -> roles.put(Integer.valueOf(response.getKey().name()), value));
         }
         return roles;
+    }
+
+    /** Returns the process.roles of a broker that answers. A refusal is an answer too. */
+    private static Optional<String> roles(ClusterClient client, Future<Config> response) {
+        try {
+            return client.getUnless(RetriableException.class, "describe a broker", response)
+                    .map(config -> Optional.ofNullable(config.get("process.roles"))
+                            .map(ConfigEntry::value)
+                            .orElse(""));
+        } catch (ClusterException e) {
+            if (e.getCause() instanceof AuthorizationException) {
+                return Optional.of("");
+            }
+            throw e;
+        }
     }
 }

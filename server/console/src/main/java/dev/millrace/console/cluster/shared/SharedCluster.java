@@ -57,7 +57,7 @@ public final class SharedCluster implements AutoCloseable {
     /** Creates the snapshots, without a request to the cluster. The caller closes the Admin client. */
     public SharedCluster(Admin admin, String address, Map<String, Object> consumerSettings) {
         background.allowCoreThreadTimeOut(true);
-        client = new ClusterClient(admin, address, failure -> Optional.empty(), PATIENCE);
+        client = client(admin, address);
         sizes = snapshot(() -> LogSizes.read(client));
         topicSource = new Topics(client, () -> sizes(Deadline.after(SIZES_WAIT)), SharedCluster::nowMs);
         groupSource = new Groups(client, consumerSettings);
@@ -73,6 +73,11 @@ public final class SharedCluster implements AutoCloseable {
     /** Returns the time of the snapshots, which is no time of day. */
     public static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Returns a client that waits as long as that of the snapshots. */
+    public static ClusterClient client(Admin admin, String address) {
+        return new ClusterClient(admin, address, failure -> Optional.empty(), PATIENCE);
     }
 
     public ClusterClient client() {

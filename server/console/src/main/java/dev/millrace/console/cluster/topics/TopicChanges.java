@@ -30,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
 
@@ -195,9 +196,17 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
     /** Refuses an unknown setting with the nearest known one. Brokers list the settings only of an existing topic. */
     private void refuseMisspelt(Set<String> keys) {
         for (String other : client.topicNames().stream().limit(1).toList()) {
-            List<String> known = Setting.read(client, resource(other)).stream()
-                    .map(Setting::name)
-                    .toList();
+            List<String> known;
+            try {
+                known = Setting.read(client, resource(other)).stream()
+                        .map(Setting::name)
+                        .toList();
+            } catch (ClusterException e) {
+                if (e.getCause() instanceof AuthorizationException) {
+                    return; // The broker's own refusal names the setting.
+                }
+                throw e;
+            }
             for (String key : keys) {
                 if (!known.contains(key)) {
                     throw unknown(key, known);
