@@ -66,7 +66,7 @@ export function Jump() {
       const modified = event.ctrlKey || event.metaKey;
       const typing = event.target instanceof Element && event.target.matches('input, textarea, select');
       const jumps = modified && event.key === 'k';
-      if (document.querySelector('dialog[open]') || !(jumps || (event.key === '/' && !modified && !typing))) return;
+      if (document.querySelector('dialog[open], .gate') || !(jumps || (event.key === '/' && !modified && !typing))) return;
       event.preventDefault();
       const search = jumps ? null : document.querySelector('main input[type="search"]');
       if (search instanceof HTMLElement) search.focus();

@@ -3,6 +3,7 @@ import { toggleTheme, useDark } from '../lib/theme.js';
 import { SECTIONS } from '../routes.js';
 import { Button } from '../ui/button.js';
 import { Icon } from '../ui/icon.js';
+import { Account } from './account.js';
 import { Jump } from './jump.js';
 
 /**
@@ -25,6 +26,7 @@ export function Navigation({ segments }) {
         ${SECTIONS.map(({ path, label, icon }) => html`
           <a href="#/${path}" aria-current=${path === current ? 'page' : undefined}><${Icon} name=${icon} />${label}</a>`)}
       </nav>
+      <${Account} />
       <footer>
         <span class="truncate" title=${location.host}>${location.host}</span>
         <${Button} kind="quiet" icon=${dark ? 'sun' : 'moon'} label=${dark ? 'Light theme' : 'Dark theme'} onClick=${toggleTheme} />

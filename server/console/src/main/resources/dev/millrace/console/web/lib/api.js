@@ -1,4 +1,5 @@
 import { parseJson, stringifyJson } from './json.js';
+import { idleSeconds } from './session.js';
 
 /** @typedef {Record<string, unknown>} Query null, undefined and '' are left out; an array repeats its key */
 /** @typedef {{query?: Query, signal?: AbortSignal}} RequestOptions */
@@ -8,17 +9,22 @@ export const SERVER = Object.assign(new URL('../', document.baseURI), { username
 
 const CONSOLE_API = new URL('console/api/', SERVER);
 
+/** The event after a request that the server has refused to its user. */
+export const REFUSED = 'millrace:refused';
+
 /** A failed request. The message is one line for the user. */
 export class ApiError extends Error {
   /**
    * @param {number} status 0 when no answer came
    * @param {string} message
    * @param {any} [body]
+   * @param {number} [retryAfterMs] the wait that the server asks for
    */
-  constructor(status, message, body) {
+  constructor(status, message, body, retryAfterMs = 0) {
     super(message);
     this.status = status;
     this.body = body;
+    this.retryAfterMs = retryAfterMs;
   }
 }
 
@@ -69,7 +75,8 @@ async function request(method, route, body, { query, signal } = {}) {
       cache: 'no-store',
       headers: {
         Accept: 'application/json',
-        'X-Requested-With': 'millrace-console', // The server then lets the browser ask for a password.
+        'X-Requested-With': 'millrace-console', // The session's cookie counts only with it, and a REST extension may ask for a password.
+        'X-Millrace-Idle': String(idleSeconds()),
         ...(body !== undefined && { 'Content-Type': 'application/json' }),
       },
       body: body === undefined ? undefined : stringifyJson(body),
@@ -81,7 +88,9 @@ async function request(method, route, body, { query, signal } = {}) {
   const isJson = response.headers.get('Content-Type')?.includes('json');
   const answer = text && isJson ? parseJson(text) : text || null;
   if (!response.ok) {
-    throw new ApiError(response.status, answer?.message ?? `The server answered with status ${response.status}`, answer);
+    const { status, headers } = response;
+    if ([401, 403].includes(status) && route !== 'session') dispatchEvent(new Event(REFUSED));
+    throw new ApiError(status, answer?.message ?? `The server answered with status ${status}`, answer, 1000 * Number(headers.get('Retry-After')) || 0);
   }
   return answer;
 }

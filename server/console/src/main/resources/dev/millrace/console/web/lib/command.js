@@ -1,5 +1,6 @@
 import { about } from './about.js';
 import { SERVER } from './api.js';
+import { session } from './session.js';
 
 const DEFAULT_URL = /^http:\/\/(127\.0\.0\.1|localhost):8083$/;
 const DEFAULT_BROKERS = /^(127\.0\.0\.1|localhost):9092$/;
@@ -20,14 +21,24 @@ export function quote(value) {
   return `$'${escaped}'`;
 }
 
+const OWN_URL = SERVER.href.replace(/\/$/, '');
+
+/**
+ * A login file may have addresses of its own, even those of another cluster. So with logins, no address is a default.
+ * @type {(pattern: RegExp, value: string) => boolean}
+ */
+const isDefault = (pattern, value) => session.user === null && pattern.test(value);
+
 /** Returns the address of the node's schema registry; null if it has none, or the commands' default. */
-export const otherRegistry = () => !about.registryUrl || DEFAULT_URL.test(about.registryUrl) ? null : about.registryUrl;
+export function otherRegistry() {
+  const url = about.registryUrl || OWN_URL;
+  return !about.registry || isDefault(DEFAULT_URL, url) ? null : url;
+}
 
 /** @param {'worker' | 'brokers' | 'none'} via */
 function address(via) {
-  const url = SERVER.href.replace(/\/$/, '');
-  if (via === 'worker' && !DEFAULT_URL.test(url)) return { url };
-  if (via === 'brokers' && !DEFAULT_BROKERS.test(about.bootstrapServers)) return { 'bootstrap-servers': about.bootstrapServers };
+  if (via === 'worker' && !isDefault(DEFAULT_URL, OWN_URL)) return { url: OWN_URL };
+  if (via === 'brokers' && !isDefault(DEFAULT_BROKERS, about.bootstrapServers)) return { 'bootstrap-servers': about.bootstrapServers || null };
   return {};
 }
 
@@ -47,4 +58,22 @@ export function command(name, args = [], options = {}, { via = 'worker', input }
     ? [...flags, '--', ...args.map(quote)]
     : [...args.map(quote), ...flags];
   return (input === undefined ? '' : `printf '%s\\n' ${quote(input)} | `) + ['millrace', name, ...words].join(' ');
+}
+
+/**
+ * Returns the command that gives the page's user a role.
+ * @param {import('./session.js').Role} role
+ */
+export function roleCommand(role) {
+  // The command would take the start of a name with a colon for a type.
+  return command('users role', [session.user?.includes(':') ? `User:${session.user}` : session.user, role], {}, { via: 'brokers' });
+}
+
+/**
+ * Returns the command that grants a right which the server has named as missing.
+ * @param {string} user
+ * @param {{operation: string, type: string, name: string}} right
+ */
+export function grantCommand(user, { operation, type, name }) {
+  return command('acls grant', [user], { operation, [type]: type === 'cluster' || name }, { via: 'brokers' });
 }

@@ -1,5 +1,6 @@
 import { api, ApiError, queryString } from './api.js';
 import { useCallback, useLayoutEffect, useRef, useState } from './preact.js';
+import { session } from './session.js';
 
 /**
  * @template T
@@ -27,7 +28,7 @@ export function refreshAll() {
 }
 
 /**
- * Repeats a request while the page is visible, one at a time.
+ * Repeats a request while the page is visible and its user is signed in, one at a time.
  * @param {(signal: AbortSignal) => Promise<void>} ask never fails
  * @param {number} intervalMs
  */
@@ -38,7 +39,7 @@ function repeat(ask, intervalMs) {
   let running = false;
   let due = true;
   async function run() {
-    if (!due || running || document.hidden || signal.aborted) return;
+    if (!due || running || document.hidden || session.locked || signal.aborted) return;
     clearTimeout(timer);
     due = false;
     running = true;
@@ -83,7 +84,7 @@ export function usePoll(load, dependencies, { intervalMs = INTERVAL_MS, keep = f
       } catch (cause) {
         if (stopped.aborted) return;
         const error = overdue.aborted ? new ApiError(0, `The server did not answer in ${ANSWER_MS_MAX / 1000} s`) : cause;
-        const gone = error instanceof ApiError && error.status === 404;
+        const gone = error instanceof ApiError && (error.status === 404 || Boolean(error.body?.missing));
         setLast(before => ({ ...(isCurrent(before.of) && !gone ? before : { updatedMs: 0 }), of: dependencies, error }));
       }
     }, intervalMs);

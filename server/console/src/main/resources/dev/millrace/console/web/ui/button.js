@@ -1,4 +1,5 @@
 import { html, useEffect, useState } from '../lib/preact.js';
+import { missingRole } from '../lib/session.js';
 import { Icon } from './icon.js';
 import { toast } from './toast.js';
 
@@ -11,9 +12,13 @@ const COPIED_MS = 1500;
  * @param {import('./icon.js').IconName} [props.icon]
  * @param {string} [props.label] the name of a button that has only an icon
  * @param {string} [props.href]
+ * @param {import('../lib/session.js').Role} [props.needs] without this role, the button only gives that reason
  * @param {import('../lib/preact.js').Children} [props.children]
  */
-export function Button({ kind, icon, label, children, ...rest }) {
+export function Button({ kind, icon, label, needs, children, ...given }) {
+  const reason = needs && missingRole(needs);
+  // It is not disabled, so that the keyboard and a finger reach the reason too.
+  const rest = reason ? { href: undefined, title: reason, 'aria-disabled': true, 'data-refused': '', onClick: () => toast(reason, 'info') } : given;
   const tag = rest.href ? 'a' : 'button';
   return html`
     <${tag} type=${rest.href ? undefined : 'button'} class="button ${kind ?? ''} ${children ? '' : 'square'}"

@@ -1,13 +1,15 @@
 import { messageOf } from '../lib/api.js';
 import { refreshAll } from '../lib/poll.js';
 import { html, useId, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { session } from '../lib/session.js';
 import { Button } from './button.js';
 import { Command } from './code.js';
 import { TextField } from './fields.js';
-import { Notice } from './states.js';
+import { ErrorNotice } from './states.js';
 import { toast } from './toast.js';
 
 /** @typedef {import('../lib/preact.js').Children} Children */
+/** @typedef {import('../lib/session.js').Role} Role */
 
 /**
  * A modal box, open while it is drawn. Escape closes it, and the focus returns to its origin.
@@ -23,8 +25,8 @@ export function Dialog({ title, size, transient = size === 'side', onClose, chil
     /** @type {HTMLElement | null | undefined} */ (dialog?.querySelector('.input, [data-focus]'))?.focus();
     return () => dialog?.close();
   }, []);
-  // The event also follows the removal, when the page may show another dialog already.
-  const onClosed = () => box.current?.isConnected && onClose();
+  // The event also follows the removal, when the page may show another dialog already. The login only puts a dialog aside.
+  const onClosed = () => box.current?.isConnected && !session.locked && onClose();
   return html`
     <dialog ref=${box} class="dialog ${size ?? ''}" aria-labelledby=${id} closedby=${transient ? 'any' : undefined} onClose=${onClosed}>
       <header><h2 id=${id}>${title}</h2><${Button} kind="quiet" icon="close" label="Close" onClick=${onClose} /></header>
@@ -51,7 +53,7 @@ export function Dialog({ title, size, transient = size === 'side', onClose, chil
  * @param {Action & {onClose: () => void}} props
  */
 export function ActionDialog({ title, confirm, command, run, done, danger, typeToConfirm, disabled, size, onClose, children }) {
-  const [{ running, error }, setState] = useState({ running: false, error: '' });
+  const [{ running, error }, setState] = useState({ running: false, error: /** @type {unknown} */ (null) });
   const [typed, setTyped] = useState('');
   // A disabled button would lose the focus, so a running action leaves it enabled.
   const blocked = disabled || (typeToConfirm !== undefined && typed !== typeToConfirm);
@@ -61,13 +63,13 @@ export function ActionDialog({ title, confirm, command, run, done, danger, typeT
     event.stopPropagation(); // The dialog may be drawn within another form.
     if (blocked || running) return;
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
-    setState({ running: true, error: '' });
+    setState({ running: true, error: null });
     try {
       const result = await run();
       if (done) toast(typeof done === 'string' ? done : done(result));
       if (form.isConnected) onClose();
     } catch (failure) {
-      if (form.isConnected) setState({ running: false, error: messageOf(failure) });
+      if (form.isConnected) setState({ running: false, error: failure });
       else toast(messageOf(failure), 'bad');
     }
     refreshAll();
@@ -78,10 +80,13 @@ export function ActionDialog({ title, confirm, command, run, done, danger, typeT
         <div class="stack">
           ${children}
           ${typeToConfirm !== undefined && html`<${TextField} label="Type the name to confirm" placeholder=${typeToConfirm} value=${typed} onChange=${setTyped} />`}
-          <div><p class="caption">The same on the command line</p><${Command} text=${command} /></div>
+          <div>
+            <p class="caption">The same on the command line${session.user && ', with your login file in MILLRACE_COMMAND_CONFIG'}</p>
+            <${Command} text=${command} />
+          </div>
         </div>
         <footer class="row">
-          ${error && html`<${Notice} tone="bad">${error}<//>`}
+          ${error && html`<${ErrorNotice} error=${error} />`}
           <${Button} data-focus=${danger ? '' : undefined} onClick=${onClose}>Cancel<//>
           <${Button} type="submit" data-focus="" kind=${danger ? 'danger' : 'primary'} disabled=${blocked} aria-disabled=${running || undefined}>
             ${running && html`<span class="spinner" />`}${confirm}
@@ -93,11 +98,12 @@ export function ActionDialog({ title, confirm, command, run, done, danger, typeT
 
 /**
  * A button that opens an {@link ActionDialog}.
- * @param {Action & {label: string, icon?: import('./icon.js').IconName, kind?: 'primary' | 'quiet'}} props
+ * @param {Action & {label: string, icon?: import('./icon.js').IconName, kind?: 'primary' | 'quiet', needs?: Role}} props needs
+ *     is operate unless it is given
  */
-export function ActionButton({ label, icon, kind, ...action }) {
+export function ActionButton({ label, icon, kind, needs = 'operate', ...action }) {
   const [open, setOpen] = useState(false);
   return html`
-    <${Button} icon=${icon} kind=${kind} onClick=${() => setOpen(true)}>${label}<//>
+    <${Button} icon=${icon} kind=${kind} needs=${needs} onClick=${() => setOpen(true)}>${label}<//>
     ${open && html`<${ActionDialog} ...${action} onClose=${() => setOpen(false)} />`}`;
 }

@@ -1,9 +1,12 @@
 import { ApiError, messageOf } from '../lib/api.js';
+import { grantCommand, roleCommand } from '../lib/command.js';
 import * as format from '../lib/format.js';
 import { html } from '../lib/preact.js';
 import { currentLocation } from '../lib/router.js';
+import { missingRole, session } from '../lib/session.js';
 import { SECTIONS } from '../routes.js';
 import { Button } from './button.js';
+import { Command } from './code.js';
 import { Icon } from './icon.js';
 
 /** @typedef {import('../lib/preact.js').Children} Children */
@@ -34,9 +37,59 @@ export function NotFound({ title = 'Not found', children }) {
     </div>`;
 }
 
+/**
+ * Returns whether a request has failed for lack of a right or role. That is no fault, so the page stays calm.
+ * @param {unknown} error
+ * @returns {error is ApiError}
+ */
+export const isRefusal = error => error instanceof ApiError && error.status === 403 && (session.user !== null || Boolean(error.body?.missing));
+
+/**
+ * Names the rights that a request lacks, with the commands that grant them.
+ * @param {{error: ApiError}} props
+ */
+function MissingRights({ error: { message, body } }) {
+  /** @type {{reason: string, user: string, rights: Parameters<typeof grantCommand>[1][]} | undefined} */
+  const missing = body?.missing;
+  return !missing ? message : html`
+    <p>${missing.reason}. An administrator grants ${missing.rights.length > 1 ? 'them' : 'it'} with:</p>
+    ${missing.rights.map(right => html`<${Command} text=${grantCommand(missing.user, right)} />`)}`;
+}
+
+/** @param {{title: string, retry?: () => void, children?: Children}} props */
+function Refused({ title, retry, children }) {
+  return html`
+    <div class="state refused" role="status">
+      <${Icon} name="lock" /><h2>${title}</h2><div>${children}</div>
+      ${retry && html`<${Button} icon="refresh" onClick=${retry}>Try again<//>`}
+    </div>`;
+}
+
+/**
+ * Draws its children for a user with the role, and says so to the others.
+ * @param {{role: import('../lib/session.js').Role, why?: string, children?: Children}} props
+ */
+export function Needs({ role, why, children }) {
+  const reason = missingRole(role);
+  return !reason ? children : html`
+    <${Refused} title="You lack the role for this">
+      <p>${why} ${reason} An administrator changes it with:</p><${Command} text=${roleCommand(role)} />
+    <//>`;
+}
+
+/**
+ * The error of a request, within a page or a dialog.
+ * @param {{error: unknown}} props
+ */
+export function ErrorNotice({ error }) {
+  return isRefusal(error) ? html`<${Notice} tone="warn"><${MissingRights} error=${error} /><//>`
+    : html`<${Notice} tone="bad">${messageOf(error)}<//>`;
+}
+
 /** @param {{error: unknown, retry?: () => void}} props */
 export function Failure({ error, retry }) {
   if (error instanceof ApiError && error.status === 404) return html`<${NotFound}>${error.message}<//>`;
+  if (isRefusal(error)) return html`<${Refused} title="No access" retry=${retry}><${MissingRights} error=${error} /><//>`;
   return html`
     <div class="state failure bad" role="alert">
       <${Icon} name="warning" /><h2>This could not be loaded</h2><div>${messageOf(error)}</div>

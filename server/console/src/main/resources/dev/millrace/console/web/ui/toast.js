@@ -1,9 +1,11 @@
 import { html, useLayoutEffect, useRef, useState } from '../lib/preact.js';
 import { Icon } from './icon.js';
 
-const SHOWN_MS = { good: 5000, bad: 12_000 };
+const SHOWN_MS = { good: 5000, info: 5000, bad: 12_000 };
 
-/** @typedef {{text: string, tone: 'good' | 'bad'}} Toast */
+const ICONS = { good: 'check', info: 'info', bad: 'warning' };
+
+/** @typedef {{text: string, tone: 'good' | 'info' | 'bad'}} Toast */
 
 /** @type {((toast: Toast) => void) | undefined} */
 let show;
@@ -11,7 +13,7 @@ let show;
 /**
  * Shows the result of an action for a few seconds.
  * @param {string} text
- * @param {'good' | 'bad'} [tone]
+ * @param {Toast['tone']} [tone]
  */
 export function toast(text, tone = 'good') {
   show?.({ text, tone });
@@ -33,6 +35,6 @@ export function Toasts() {
   return html`
     <div ref=${box} class="toasts" popover="manual" role="status">
       ${toasts.map(each => html`
-        <div key=${each} class="toast ${each.tone}"><${Icon} name=${each.tone === 'good' ? 'check' : 'warning'} /><span>${each.text}</span></div>`)}
+        <div key=${each} class="toast ${each.tone}"><${Icon} name=${ICONS[each.tone]} /><span>${each.text}</span></div>`)}
     </div>`;
 }

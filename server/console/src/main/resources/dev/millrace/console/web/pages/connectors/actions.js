@@ -95,6 +95,9 @@ export function Actions({ state = '', ...subject }) {
   // Resume takes the place of Pause, and so keeps the focus.
   const keyOf = (/** @type {Verb} */ verb) => verb === 'resume' && !verbs.includes('pause') ? 'pause' : verb;
   return html`
-    ${verbs.map(verb => html`<${Button} key=${keyOf(verb)} icon=${VERBS[verb].icon} onClick=${() => setOpen(verb)}>${VERBS[verb].label}<//>`)}
+    ${verbs.map(verb => html`
+      <${Button} key=${keyOf(verb)} icon=${VERBS[verb].icon} needs=${verb === 'delete' ? 'administer' : 'operate'} onClick=${() => setOpen(verb)}>
+        ${VERBS[verb].label}
+      <//>`)}
     ${open && html`<${VerbDialog} ...${subject} parts=${parts} verb=${open} onClose=${() => setOpen(null)} />`}`;
 }

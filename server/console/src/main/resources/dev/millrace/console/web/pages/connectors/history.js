@@ -51,7 +51,7 @@ function EntryView({ entry, kind, onRollback }) {
     ${' · '}<span class="nowrap" title=${format.ago(entry.timeMs)}>${format.time(entry.timeMs)}</span>`;
   // A pipeline's deletion has no parts to return to, while that of a connector has its last config.
   const button = !(kind === 'pipeline' && cause === 'DELETE') && html`
-    <${Button} kind="quiet" icon="undo" label="Roll back to ${nounOf(kind)} ${entry.number}" onClick=${onRollback}>
+    <${Button} kind="quiet" icon="undo" label="Roll back to ${nounOf(kind)} ${entry.number}" needs="administer" onClick=${onRollback}>
       ${cause === 'DELETE' ? 'Restore' : 'Roll back'}
     <//>`;
   return html`

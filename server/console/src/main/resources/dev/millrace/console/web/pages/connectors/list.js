@@ -1,4 +1,4 @@
-import { Button, Command, command, Empty, href, html, PageHeader, Segmented, setQuery, useQuery } from '../../ui/index.js';
+import { Button, Command, command, Empty, href, html, Needs, PageHeader, Segmented, setQuery, useQuery } from '../../ui/index.js';
 import { NewConnector } from './new.js';
 import { ConnectorTable } from './table.js';
 
@@ -6,7 +6,7 @@ const TYPES = [{ value: '', label: 'All' }, { value: 'source', label: 'Sources' 
 
 export default function Connectors() {
   const query = useQuery();
-  if (query.new) return html`<${NewConnector} plugin=${query.plugin} />`;
+  if (query.new) return html`<${Needs} role="administer"><${NewConnector} plugin=${query.plugin} /><//>`;
   const type = query.type ?? '';
   const empty = html`
     <${Empty} icon="connector" title="No ${type || 'connector'}s yet">
@@ -16,7 +16,7 @@ export default function Connectors() {
     <${Segmented} label="Type" value=${type} options=${TYPES} onChange=${(/** @type {string} */ to) => setQuery({ type: to, page: null })} />`;
   return html`
     <${PageHeader} title="Connectors">
-      <${Button} kind="primary" icon="plus" href=${href(['connectors'], { new: 1 })}>New connector<//>
+      <${Button} kind="primary" icon="plus" needs="administer" href=${href(['connectors'], { new: 1 })}>New connector<//>
     <//>
     <${ConnectorTable} type=${type} toolbar=${toolbar} empty=${empty} />`;
 }

@@ -29,7 +29,8 @@ function Changes({ name, onUndo }) {
     { key: 'offsets', label: 'Partitions', numeric: true, secondary: true, render: saved => saved.offsets.length },
     {
       key: 'undo', label: '', numeric: true,
-      render: ({ number }) => html`<${Button} kind="quiet" icon="undo" label="Undo change ${number}" onClick=${() => onUndo(number)}>Undo<//>`,
+      render: ({ number }) => html`
+        <${Button} kind="quiet" icon="undo" label="Undo change ${number}" needs="operate" onClick=${() => onUndo(number)}>Undo<//>`,
     },
   ];
   return html`
@@ -52,10 +53,10 @@ export function Offsets({ name }) {
   function committed(listing) {
     const toolbar = html`
       <span class="muted grow">Committed offsets</span>
-      <${Button} icon="edit" onClick=${() => setOpen({ dialog: listing.sink ? MoveDialog : EditDialog, listing })}>
+      <${Button} icon="edit" needs="operate" onClick=${() => setOpen({ dialog: listing.sink ? MoveDialog : EditDialog, listing })}>
         ${listing.sink ? 'Move offsets' : 'Edit offsets'}
       <//>
-      <${Button} icon="undo" onClick=${() => setOpen({ dialog: ResetDialog, listing })}>Reset offsets<//>`;
+      <${Button} icon="undo" needs="operate" onClick=${() => setOpen({ dialog: ResetDialog, listing })}>Reset offsets<//>`;
     const empty = html`
       <${Empty} title="No offsets">${listing.sink ? 'None of the sink\'s topics exists.' : 'The source has committed none yet.'}<//>`;
     return html`<${LocalTable} label="Partitions" columns=${listing.sink ? OF_SINK : OF_SOURCE} rows=${listing.rows} toolbar=${toolbar} empty=${empty} />`;

@@ -1,4 +1,4 @@
-import { breakable, Button, Command, command, href, html, LocalTable, navigate, useQuery } from '../../ui/index.js';
+import { breakable, Button, Command, command, href, html, LocalTable, navigate, Needs, useQuery } from '../../ui/index.js';
 import { Editor } from './form/editor.js';
 import { OwnerNotice } from './shared.js';
 
@@ -19,12 +19,14 @@ export function Settings({ details: { row: { name, plugin, deployment }, config 
   const link = query => href(['connectors', name], { tab: 'settings', ...query });
   if (useQuery().edit) {
     return html`
-      <${OwnerNotice} deployment=${deployment} />
-      <${Editor} key=${name} plugin=${plugin} stored=${config} deployment=${deployment} onCancel=${() => navigate(link())}
-        onApplied=${() => navigate(href(['connectors', name]))} />`;
+      <${Needs} role="administer">
+        <${OwnerNotice} deployment=${deployment} />
+        <${Editor} key=${name} plugin=${plugin} stored=${config} deployment=${deployment} onCancel=${() => navigate(link())}
+          onApplied=${() => navigate(href(['connectors', name]))} />
+      <//>`;
   }
   const rows = Object.keys(config).sort().map(setting => ({ name: setting, value: config[setting] }));
-  const toolbar = html`<span class="grow" /><${Button} kind="primary" icon="edit" href=${link({ edit: 1 })}>Edit<//>`;
+  const toolbar = html`<span class="grow" /><${Button} kind="primary" icon="edit" needs="administer" href=${link({ edit: 1 })}>Edit<//>`;
   return html`
     <${LocalTable} label="Settings" columns=${COLUMNS} rows=${rows} toolbar=${toolbar} />
     <div><p class="caption">Secrets are hidden. The same as a file:</p><${Command} text=${command('export', [name])} /></div>`;

@@ -1,5 +1,5 @@
 import {
-  ActionDialog, api, Button, figure, format, html, Loading, messageOf, Notice, SelectField, Table, TextField, usePoll, useState,
+  ActionDialog, api, Button, ErrorNotice, figure, format, html, Loading, Notice, SelectField, Table, TextField, usePoll, useState,
 } from '../../ui/index.js';
 import { brokerCommand } from '../cluster/shared.js';
 
@@ -55,7 +55,7 @@ export function HasMembers({ members }) {
 
 /** @param {{plan: import('../../lib/poll.js').Poll<Move[] | null>}} props */
 function Plan({ plan: { data: moves, error, loading } }) {
-  if (error) return html`<${Notice} tone="bad">${messageOf(error)}<//>`;
+  if (error) return html`<${ErrorNotice} error=${error} />`;
   if (loading) return html`<${Loading} label="Dry run…" />`;
   return moves && html`
     <div>
@@ -96,6 +96,6 @@ function ResetDialog({ group: { name, members, topics }, onClose }) {
 export function ResetOffsets({ group }) {
   const [open, setOpen] = useState(false);
   return Object.keys(group.topics).length > 0 && html`
-    <${Button} icon="undo" onClick=${() => setOpen(true)}>Reset offsets<//>
+    <${Button} icon="undo" needs="operate" onClick=${() => setOpen(true)}>Reset offsets<//>
     ${open && html`<${ResetDialog} group=${group} onClose=${() => setOpen(false)} />`}`;
 }

@@ -1,4 +1,4 @@
-import { Badge, Empty, format, href, html, Section, Table } from '../../ui/index.js';
+import { Badge, Empty, format, href, html, missingRole, Notice, Section, Table } from '../../ui/index.js';
 import { MissingWorkers, NoInstance, REASONS, shortName } from './shared.js';
 
 /** @typedef {import('./shared.js').Sample} Sample */
@@ -43,6 +43,8 @@ export function Dropped({ inside }) {
   if (!operators) return html`<${NoInstance} inside=${inside} />`;
   return html`
     <${MissingWorkers} missing=${missing} />
+    ${dropped.length > 0 && missingRole('administer') && html`
+      <${Notice}>Keys and values need the role administer. The link to an input record opens it with your own rights.<//>`}
     ${dropped.length ? dropped.map(tally => html`<${OperatorDrops} key="${tally.reason} ${tally.operator}" tally=${tally} />`) : !missing.length && html`
       <${Empty} icon="check" title="No late or unmatched records">None since the instances' start.<//>`}`;
 }

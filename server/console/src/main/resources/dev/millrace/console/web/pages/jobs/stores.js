@@ -1,6 +1,6 @@
 import {
-  ApiError, Button, Empty, format, html, JsonView, Loaded, Notice, SelectField, setQuery, Table, TextField, useApi, useEffect, useQuery,
-  useState,
+  ApiError, Button, Empty, format, html, JsonView, Loaded, Needs, Notice, SelectField, setQuery, Table, TextField, useApi, useEffect,
+  useQuery, useState,
 } from '../../ui/index.js';
 import { KINDS, MissingWorkers, NoInstance } from './shared.js';
 
@@ -94,6 +94,9 @@ function LookUp({ name, stores }) {
 /** @param {{name: string, inside: import('./shared.js').Inside}} props */
 export function Stores({ name, inside }) {
   if (!inside.operators) return html`<${NoInstance} inside=${inside} />`;
-  return inside.stores.length ? html`<${LookUp} name=${name} stores=${inside.stores} />` : html`
+  return inside.stores.length ? html`
+    <${Needs} role="administer" why="A store holds the job's data, for which the brokers have no ACL.">
+      <${LookUp} name=${name} stores=${inside.stores} />
+    <//>` : html`
     <${Empty} icon="database" title="No stores">This job keeps no state.<//>`;
 }

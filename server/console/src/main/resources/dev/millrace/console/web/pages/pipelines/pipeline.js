@@ -1,5 +1,5 @@
 import {
-  Button, Empty, format, href, html, loadStyles, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, useApi, useQuery,
+  Button, Empty, format, href, html, loadStyles, missingRole, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, useApi, useQuery,
 } from '../../ui/index.js';
 import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
@@ -67,7 +67,8 @@ function Live({ pipeline, search }) {
     ${(pipeline.pages > 1 || search) && html`<${Pager} pipeline=${pipeline} search=${search} />`}
     ${pipeline.parts.length ? html`<${PipelineGraph} pipeline=${pipeline} />` : html`<${Empty} icon="search" title="No connector or topic has this in its name" />`}
     <${Panel} pipeline=${pipeline} />
-    ${views.length > 0 && html`
+    ${views.length > 0 && missingRole('administer') ? html`
+      <${Notice}>The results of the pipeline's queries need the role administer: ${views.join(', ')}.<//>` : views.length > 0 && html`
       <div class="views">${views.map((title, i) => html`<${View} key=${`${i} ${title}`} pipeline=${summary.name} index=${i} title=${title} />`)}</div>`}`;
 }
 

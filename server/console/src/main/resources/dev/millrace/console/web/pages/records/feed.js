@@ -151,8 +151,14 @@ export function useFeed(topic, search, { live, run }) {
     return { ...feed };
   }, [feed], { intervalMs: follows ? LIVE_INTERVAL_MS : 0 });
 
+  /** A right may have been granted meanwhile. */
+  function refresh() {
+    feed.refusal = undefined;
+    poll.refresh();
+  }
+
   return {
-    poll,
+    poll: { ...poll, refresh },
     follows,
     searching: poll.data !== undefined && !poll.error && isSearching(poll.data),
     hasMore: poll.data !== undefined && (poll.data.cursor !== null || !poll.data.gapless),

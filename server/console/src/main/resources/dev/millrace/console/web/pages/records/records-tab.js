@@ -23,7 +23,7 @@ function RecordPanel({ topic, place, search, onEdit }) {
       <${Loaded} poll=${useRecord(topic, place, search)}>
         ${(/** @type {ShownRecord} */ record) => html`
           <div class="row">
-            <${Button} icon="edit" disabled=${record.cut} onClick=${() => onEdit(record)}>Edit and send<//>
+            <${Button} icon="edit" needs="operate" disabled=${record.cut} onClick=${() => onEdit(record)}>Edit and send<//>
             <${Button} href=${href(['topics', topic], { from: 'offset', at: offset, partition, keyFormat, valueFormat })}>Read from here<//>
             <span class="grow" />
             <${CopyButton} text=${link.href} label="Copy the link" />
@@ -89,7 +89,7 @@ export function RecordsTab({ topic }) {
         ${newest && !searching && html`
           <${Button} icon=${live ? 'pause' : 'play'} onClick=${() => setLive(!live)}>${live ? 'Pause' : 'Resume'}<//>`}
         <${Button} icon="download" onClick=${() => setDialog({ download: true })}>Download<//>
-        <${Button} icon="send" onClick=${() => setDialog({ send: true })}>Send a record<//>
+        <${Button} icon="send" needs="operate" onClick=${() => setDialog({ send: true })}>Send a record<//>
       </div>
       <${Loaded} poll=${poll}>
         ${(/** @type {Feed} */ feed) => html`

@@ -87,7 +87,7 @@ function RegisterDialog({ subject: proposed = '', basis, onDone, onClose }) {
 export function RegisterButton(props) {
   const [open, setOpen] = useState(false);
   return html`
-    <${Button} icon="plus" kind=${props.basis ? undefined : 'primary'} onClick=${() => setOpen(true)}>
+    <${Button} icon="plus" kind=${props.basis ? undefined : 'primary'} needs="operate" onClick=${() => setOpen(true)}>
       ${props.basis ? 'New version' : 'Register a schema'}
     <//>
     ${open && html`<${RegisterDialog} ...${props} onClose=${() => setOpen(false)} />`}`;

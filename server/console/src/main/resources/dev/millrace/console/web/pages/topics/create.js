@@ -42,6 +42,6 @@ function CreateDialog({ onClose }) {
 export function CreateTopic() {
   const [open, setOpen] = useState(false);
   return html`
-    <${Button} kind="primary" icon="plus" onClick=${() => setOpen(true)}>Create topic<//>
+    <${Button} kind="primary" icon="plus" needs="operate" onClick=${() => setOpen(true)}>Create topic<//>
     ${open && html`<${CreateDialog} onClose=${() => setOpen(false)} />`}`;
 }

@@ -29,7 +29,7 @@ export function SettingsTab({ topic }) {
   const poll = useSnapshot('topics/settings', { name: topic });
   const [edited, setEdited] = useState(/** @type {Setting | null} */ (null));
   /** @param {Setting} setting */
-  const action = setting => html`<${Button} kind="quiet" icon="edit" label="Change ${setting.name}" onClick=${() => setEdited(setting)} />`;
+  const action = setting => html`<${Button} kind="quiet" icon="edit" label="Change ${setting.name}" needs="operate" onClick=${() => setEdited(setting)} />`;
   return html`
     <${Loaded} poll=${poll}>${(/** @type {{value: Setting[]}} */ { value }) => html`<${SettingsTable} settings=${value} action=${action} />`}<//>
     ${edited && html`<${EditDialog} topic=${topic} setting=${edited} onClose=${() => setEdited(null)} />`}`;

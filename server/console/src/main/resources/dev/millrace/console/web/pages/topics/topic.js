@@ -1,4 +1,4 @@
-import { Empty, figure, format, href, html, Loaded, LocalTable, PageHeader, Tabs } from '../../ui/index.js';
+import { Empty, ErrorNotice, figure, format, href, html, isRefusal, Loaded, LocalTable, PageHeader, Tabs } from '../../ui/index.js';
 import { PLACEMENT } from '../cluster/partition-columns.js';
 import { useSnapshot } from '../cluster/shared.js';
 import { GroupTable } from '../groups/table.js';
@@ -41,7 +41,8 @@ export default function Topic({ name }) {
     <${PageHeader} title=${name} crumbs=${[{ label: 'Topics', href: href(['topics']) }]} status=${topic && html`<${TopicBadges} topic=${topic} />`}>
       ${topic && html`<${TopicActions} topic=${topic} />`}
     <//>
-    <${Loaded} poll=${poll}>
-      ${(/** @type {{value: Details}} */ { value }) => html`<${TopicTiles} topic=${value.topic} /><${Tabs} tabs=${tabs(value)} />`}
-    <//>`;
+    ${isRefusal(poll.error) ? html`<${ErrorNotice} error=${poll.error} /><${RecordsTab} topic=${name} />` : html`
+      <${Loaded} poll=${poll}>
+        ${(/** @type {{value: Details}} */ { value }) => html`<${TopicTiles} topic=${value.topic} /><${Tabs} tabs=${tabs(value)} />`}
+      <//>`}`;
 }

@@ -1,4 +1,4 @@
-import { Checkbox, Command, Empty, figure, format, html, PagedTable, PageHeader, setQuery, useQuery } from '../../ui/index.js';
+import { Checkbox, Command, Empty, figure, format, html, PagedTable, PageHeader, session, setQuery, useQuery } from '../../ui/index.js';
 import { brokerCommand, Freshness, link } from '../cluster/shared.js';
 import { CreateTopic } from './create.js';
 import { TopicBadges } from './summary.js';
@@ -25,6 +25,7 @@ export default function Topics() {
       empty=${html`
         <${Empty} icon="topic" title="No topics yet">
           A pipeline creates its own. Create others here, or on the command line.
+          ${session.user && ' The list has only the topics that the server\'s own user may describe.'}
           <${Command} text=${brokerCommand('topics create', ['orders'])} />
         <//>`} />`;
 }
