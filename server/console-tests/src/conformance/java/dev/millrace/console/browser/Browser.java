@@ -62,9 +62,10 @@ final class Browser implements AutoCloseable {
     private static final Duration WAIT = Duration.ofSeconds(Long.getLong("browser.wait.s", Patience.LIMIT.toSeconds()));
 
     private final ChromeDriver driver;
-    private final String url;
     private final Path downloads;
     private final List<String> expectedErrors = new ArrayList<>();
+
+    private String url;
 
     /** Whether the loaded console is that of an earlier test. */
     private boolean isLeft;
@@ -78,6 +79,11 @@ final class Browser implements AutoCloseable {
 
     ChromeDriver driver() {
         return driver;
+    }
+
+    /** Opens further pages on this server. */
+    void useServer(String serverUrl) {
+        url = serverUrl + "/console/";
     }
 
     /** Opens a page, such as {@code #/topics}. The first call of a test loads the console again. */

@@ -49,6 +49,7 @@ final class Chromium {
         if (System.getProperty("user.name").equals("root")) {
             options.addArguments("--no-sandbox"); // Chromium refuses to start as root with its sandbox.
         }
+        options.setAcceptInsecureCerts(true); // Those of the tests' own authority.
         options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
         return new ChromeDriver(
                 new ChromeDriverService.Builder()

@@ -8,6 +8,7 @@ import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.Main;
 import dev.millrace.testing.ChildProcess;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,7 @@ final class Server implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final Path folder;
+    private final Map<String, String> login;
     private final ChildProcess process;
     private final MatchResult addresses;
     private final Admin admin;
@@ -55,6 +58,12 @@ final class Server implements AutoCloseable {
      * @param settings {@code key=value} each
      */
     Server(Path folder, String... settings) throws IOException {
+        this(folder, Map.of(), settings);
+    }
+
+    /** @param login the security settings of the test's own clients */
+    Server(Path folder, Map<String, String> login, String... settings) throws IOException {
+        this.login = login;
         this.folder = Files.createDirectories(folder).toAbsolutePath();
         Stream<String> overrides = Stream.concat(
                         Stream.of(
@@ -104,7 +113,9 @@ final class Server implements AutoCloseable {
     }
 
     Map<String, Object> clientSettings() {
-        return Map.of("bootstrap.servers", bootstrapServers());
+        Map<String, Object> settings = new HashMap<>(login);
+        settings.put("bootstrap.servers", bootstrapServers());
+        return settings;
     }
 
     Admin admin() {
@@ -169,6 +180,17 @@ final class Server implements AutoCloseable {
         int status = new Millrace(new PrintWriter(out), new PrintWriter(err)).execute(arguments);
         assertThat(status).as("the status after: %s%s", out, err).isZero();
         return out.toString();
+    }
+
+    /** Returns the words that bash passes to {@code millrace}. */
+    Stream<String> arguments(String line) throws IOException {
+        assertThat(line).as("a command for this server").containsAnyOf(url(), bootstrapServers());
+        Process shell = new ProcessBuilder("bash").redirectErrorStream(true).start();
+        try (OutputStream script = shell.getOutputStream()) {
+            script.write(("millrace() { printf '%s\\0' \"$@\"; }\n" + line + "\n").getBytes(UTF_8));
+        }
+        String words = new String(shell.getInputStream().readAllBytes(), UTF_8);
+        return Stream.of(words.substring(0, words.length() - 1).split("\0", -1));
     }
 
     HttpResponse<String> get(String path) throws Exception {

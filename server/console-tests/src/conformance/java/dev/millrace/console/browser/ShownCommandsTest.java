@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -273,7 +271,7 @@ class ShownCommandsTest extends BrowserCase {
         String line = browser.text("dialog .command code");
         browser.click("Cancel");
         browser.awaitGone("dialog");
-        return server.millrace(arguments(line).toArray(String[]::new));
+        return server.millrace(server.arguments(line).toArray(String[]::new));
     }
 
     /** Runs the page's last command once it has a text, with these files, and returns the output. */
@@ -284,19 +282,8 @@ class ShownCommandsTest extends BrowserCase {
                 .findFirst()
                 .orElseThrow();
         Path folder = server.write(files);
-        return server.millrace(arguments(line)
+        return server.millrace(server.arguments(line)
                 .map(word -> files.containsKey(word) ? folder.resolve(word).toString() : word)
                 .toArray(String[]::new));
-    }
-
-    /** Returns the words that bash passes to {@code millrace}. */
-    private static Stream<String> arguments(String line) throws IOException {
-        assertThat(line).as("a command for this server").containsAnyOf(server.url(), server.bootstrapServers());
-        Process shell = new ProcessBuilder("bash").redirectErrorStream(true).start();
-        try (OutputStream script = shell.getOutputStream()) {
-            script.write(("millrace() { printf '%s\\0' \"$@\"; }\n" + line + "\n").getBytes(UTF_8));
-        }
-        String words = new String(shell.getInputStream().readAllBytes(), UTF_8);
-        return Stream.of(words.substring(0, words.length() - 1).split("\0", -1));
     }
 }
