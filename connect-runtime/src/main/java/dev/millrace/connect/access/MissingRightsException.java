@@ -24,7 +24,8 @@ public final class MissingRightsException extends RuntimeException {
     public static MissingRightsException of(Caller caller, List<Right> rights) {
         KafkaPrincipal principal = caller.principal();
         // The command would take the start of a name with a colon for a type.
-        String user = principal.getPrincipalType().equals(KafkaPrincipal.USER_TYPE) && !principal.getName().contains(":")
+        String user = principal.getPrincipalType().equals(KafkaPrincipal.USER_TYPE)
+                        && !principal.getName().contains(":")
                 ? principal.getName()
                 : principal.toString();
         return new MissingRightsException("User " + user + lacks(rights), user, rights);

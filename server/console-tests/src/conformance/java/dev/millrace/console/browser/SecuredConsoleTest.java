@@ -168,7 +168,10 @@ class SecuredConsoleTest extends BrowserCase {
         browser.awaitText("You have no role here", NEWCOMER);
 
         // A user without a role is not told the brokers' address.
-        secured.run(ADMINISTRATOR, browser.text(".command code") + " --bootstrap-servers " + secured.root().bootstrapServers());
+        secured.run(
+                ADMINISTRATOR,
+                browser.text(".command code") + " --bootstrap-servers "
+                        + secured.root().bootstrapServers());
 
         browser.until(
                 () -> assertThat(get(NEWCOMER, API + "about").statusCode()).isEqualTo(200));
