@@ -1,6 +1,5 @@
 package dev.millrace.broker.bench;
 
-import java.util.HashMap;
 import dev.millrace.testing.TestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -43,11 +43,18 @@ final class BenchmarkBroker implements AutoCloseable {
     static BenchmarkBroker millrace(boolean tls) throws Exception {
         int port = freePort();
         Path folder = Files.createTempDirectory("millrace-bench");
-        Path settings = Files.write(folder.resolve("server.properties"), List.of(
-                "listeners=CLIENTS://127.0.0.1:" + port, "log.dirs=" + folder.resolve("data"), "group.initial.rebalance.delay.ms=0", security(tls)));
+        Path settings = Files.write(
+                folder.resolve("server.properties"),
+                List.of(
+                        "listeners=CLIENTS://127.0.0.1:" + port,
+                        "log.dirs=" + folder.resolve("data"),
+                        "group.initial.rebalance.delay.ms=0",
+                        security(tls)));
         var broker = new BenchmarkBroker(
                 "millrace",
-port, tls, folder,
+                port,
+                tls,
+                folder,
                 java(
                         List.of("-XX:+UseSerialGC", "-Xms8m", "-Xmx512m", "-XX:ReservedCodeCacheSize=64m"),
                         BrokerMain.class.getName(),
@@ -72,7 +79,9 @@ port, tls, folder,
                         "log.dirs=" + folder.resolve("data"),
                         "offsets.topic.replication.factor=1",
                         "transaction.state.log.replication.factor=1",
-                        "transaction.state.log.min.isr=1", "group.initial.rebalance.delay.ms=0", security(tls)));
+                        "transaction.state.log.min.isr=1",
+                        "group.initial.rebalance.delay.ms=0",
+                        security(tls)));
         var format = new ProcessBuilder(java(
                         List.of("-Xmx256m"),
                         "kafka.tools.StorageTool",

@@ -3,8 +3,8 @@ package dev.millrace.broker.bench;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import java.io.IOException;
-import org.apache.kafka.common.utils.Utils;
 import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.common.utils.Utils;
 
 /** Starts a single broker from a settings file. Stops on SIGTERM. */
 final class BrokerMain {

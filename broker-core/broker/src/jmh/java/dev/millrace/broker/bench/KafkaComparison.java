@@ -32,7 +32,7 @@ final class KafkaComparison {
     private int topics;
 
     KafkaComparison(boolean quick, boolean tls) {
- this.tls = tls;
+        this.tls = tls;
         this.quick = quick;
     }
 
@@ -65,8 +65,7 @@ final class KafkaComparison {
         produceAndConsume(broker, "100 B, batch 16K, linger 0", 100, 16 << 10, 0, 200_000 * scale);
         for (int rate : new int[] {1000, 10_000}) {
             String topic = topic(broker, 1);
-            Histogram latency =
-                    OpenLoopLatency.measure(broker, topic, rate, Duration.ofSeconds(quick ? 3 : 10));
+            Histogram latency = OpenLoopLatency.measure(broker, topic, rate, Duration.ofSeconds(quick ? 3 : 10));
             for (double percentile : new double[] {50, 99, 99.9}) {
                 add(
                         String.format(Locale.ROOT, "latency at %,d/s, p%s, ms", rate, number(percentile)),

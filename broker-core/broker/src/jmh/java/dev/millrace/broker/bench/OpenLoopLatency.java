@@ -76,9 +76,7 @@ final class OpenLoopLatency {
 
     private static KafkaConsumer<byte[], byte[]> consumer(BenchmarkBroker broker, String topic) {
         var consumer = new KafkaConsumer<>(
-                broker.clientSettings(Map.of()),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+                broker.clientSettings(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer());
         var partition = new TopicPartition(topic, 0);
         consumer.assign(List.of(partition));
         consumer.seekToBeginning(List.of(partition));

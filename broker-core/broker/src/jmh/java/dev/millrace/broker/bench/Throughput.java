@@ -23,15 +23,8 @@ final class Throughput {
     static Figures produce(
             BenchmarkBroker broker, String topic, int records, int valueBytes, int batchBytes, int lingerMs)
             throws Exception {
-        Map<String, Object> settings = broker.clientSettings(Map.of(
-                "acks",
-                "all",
-                "batch.size",
-                batchBytes,
-                "linger.ms",
-                lingerMs,
-                "buffer.memory",
-                64 << 20));
+        Map<String, Object> settings = broker.clientSettings(
+                Map.of("acks", "all", "batch.size", batchBytes, "linger.ms", lingerMs, "buffer.memory", 64 << 20));
         var failure = new AtomicReference<Exception>();
         byte[] value = new byte[valueBytes];
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -53,9 +46,7 @@ final class Throughput {
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
         try (var consumer = new KafkaConsumer<>(
-                broker.clientSettings(Map.of()),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
+                broker.clientSettings(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(all);
             consumer.seekToBeginning(all);
             return measured(broker, records, () -> {
