@@ -27,6 +27,9 @@ public final class Logs {
     /** Keeps the logger alive, and with it its level. */
     private static final Logger OURS = Logger.getLogger("dev.millrace");
 
+    /** Kafka's logger for decisions about access, which has the refusals at INFO. */
+    private static final Logger AUDIT = Logger.getLogger("kafka.authorizer.logger");
+
     private static final List<Logger> CLIENTS =
             List.of(Logger.getLogger("org.apache.kafka.clients"), Logger.getLogger("org.apache.kafka.common.security"));
 
@@ -87,6 +90,18 @@ public final class Logs {
         }
     }
 
+    /** Moves the lines about refusals out of the main log, to this file. It is created with the first line. */
+    public static void auditTo(Path file) {
+        if (!isConfiguredElsewhere()) {
+            for (Handler old : AUDIT.getHandlers()) {
+                AUDIT.removeHandler(old);
+                old.close();
+            }
+            AUDIT.addHandler(new AuditFile(file, FILE_BYTES_MAX));
+            AUDIT.setUseParentHandlers(false);
+        }
+    }
+
     /** Covers the output that bypasses {@link PlainFormatter}: the user's handlers, and the last words of plugins' threads. */
     private static void hideSecretsElsewhere() {
         if (isConfiguredElsewhere()) {
@@ -111,6 +126,7 @@ public final class Logs {
         }
         Logger.getLogger("").setLevel(Level.WARNING);
         OURS.setLevel(Level.INFO);
+        AUDIT.setLevel(Level.INFO);
     }
 
     private static void replaceHandlers(Handler handler) {

@@ -1,5 +1,6 @@
 package dev.millrace.server.metrics;
 
+import dev.millrace.broker.metrics.AuditSeries;
 import dev.millrace.broker.metrics.MetricSink;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
@@ -33,6 +34,7 @@ public final class MetricsPage {
         JvmClassLoadingMetrics.builder().register(registry);
         JvmRuntimeInfoMetric.builder().register(registry);
         ProcessMetrics.builder().register(registry);
+        parts.add(AuditSeries::report);
     }
 
     /** Adds a part, which each scrape calls. Scrapes may overlap. */
