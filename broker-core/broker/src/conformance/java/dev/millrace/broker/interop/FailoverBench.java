@@ -24,7 +24,7 @@ class FailoverBench {
     @EnumSource
     void measure(Product product) throws Exception {
         try (var cluster = new MixedCluster(folder, false);
-                var producer = SteadyClients.producer(cluster.bootstrap, Map.of("linger.ms", 0))) {
+                var producer = SteadyClients.producer(cluster.clientOf("shop"), Map.of("linger.ms", 0))) {
             cluster.found(product);
             for (int kill = 0; kill < KILLS; kill++) {
                 SteadyClients.writeRound(producer, "before");

@@ -43,12 +43,26 @@ class KafkaReplacementTest {
         replace(Product.MILLRACE, Product.KAFKA, true);
     }
 
+    @Test
+    void a_secured_kafka_cluster_with_acls_is_replaced_and_returns() throws Exception {
+        try (var cluster = new MixedCluster(folder, false, true)) {
+            cluster.found(Product.KAFKA);
+            var access = new AccessChecks(cluster);
+            replace(cluster, access.addSteadyUser(), Product.KAFKA, Product.MILLRACE, (product, id) -> {
+                access.checkNewUser(product + "." + id);
+                if (product == Product.MILLRACE && id == MixedCluster.NODES.size()) {
+                    access.checkKafkasTools();
+                }
+            });
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"KAFKA, MILLRACE", "MILLRACE, KAFKA"})
     void a_new_broker_of_the_other_product_joins_and_leads(Product founder, Product added) throws Exception {
         try (var cluster = new MixedCluster(folder, false)) {
             cluster.found(founder);
-            try (var clients = new SteadyClients(cluster.bootstrap)) {
+            try (var clients = new SteadyClients(cluster.clientOf("shop"))) {
                 clients.awaitProgress();
                 cluster.addBroker(added);
                 var target = Optional.of(new NewPartitionReassignment(List.of(MixedCluster.EXTRA_BROKER, 1, 2)));
@@ -71,25 +85,34 @@ class KafkaReplacementTest {
     private void replace(Product first, Product second, boolean staticVoters) throws Exception {
         try (var cluster = new MixedCluster(folder, staticVoters)) {
             cluster.found(first);
-            try (var clients = new SteadyClients(cluster.bootstrap)) {
-                clients.awaitProgress();
-                for (Product product : List.of(second, first)) {
-                    for (int id : MixedCluster.NODES) {
-                        cluster.stop(id);
-                        cluster.start(id, product);
-                        cluster.awaitInSync();
-                        cluster.admin
-                                .createTopics(List.of(new NewTopic(product + "-" + id, 1, (short) 3)))
-                                .all()
-                                .get();
-                        clients.awaitProgress();
-                        System.out.printf(
-                                "node %d runs %s; node %d is the controller%n",
-                                id, product, cluster.activeController());
-                    }
+            replace(cluster, cluster.clientOf("shop"), first, second, (product, id) -> cluster.admin
+                    .createTopics(List.of(new NewTopic(product + "-" + id, 1, (short) 3)))
+                    .all()
+                    .get());
+        }
+    }
+
+    private interface Check {
+        void afterReplacing(Product product, int id) throws Exception;
+    }
+
+    private static void replace(
+            MixedCluster cluster, Map<String, Object> client, Product first, Product second, Check check)
+            throws Exception {
+        try (var clients = new SteadyClients(client)) {
+            clients.awaitProgress();
+            for (Product product : List.of(second, first)) {
+                for (int id : MixedCluster.NODES) {
+                    cluster.stop(id);
+                    cluster.start(id, product);
+                    cluster.awaitInSync();
+                    check.afterReplacing(product, id);
+                    clients.awaitProgress();
+                    System.out.printf(
+                            "node %d runs %s; node %d is the controller%n", id, product, cluster.activeController());
                 }
-                System.out.printf("%,d records, each read once%n", clients.verify());
             }
+            System.out.printf("%,d records, each read once%n", clients.verify());
         }
     }
 }

@@ -30,6 +30,7 @@ final class MixedCluster implements AutoCloseable {
     static final String TOPIC = "orders";
     static final int PARTITIONS = 6;
     static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int TOOL = 0;
     private static final int FIRST_PORT = Integer.getInteger("port", 31_000);
 
     enum Product {
@@ -38,14 +39,62 @@ final class MixedCluster implements AutoCloseable {
     }
 
     final String bootstrap = each(MixedCluster::brokerAddress);
-    final Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 3_000));
+    final Admin admin;
+    private final boolean secured;
     private final Path folder;
     private final boolean staticVoters;
     private final Map<Integer, Process> processes = new HashMap<>();
 
     MixedCluster(Path folder, boolean staticVoters) {
+        this(folder, staticVoters, false);
+    }
+
+    /** @param secured whether the nodes have the settings of {@link ClusterSecurity} */
+    MixedCluster(Path folder, boolean staticVoters, boolean secured) {
         this.folder = folder;
         this.staticVoters = staticVoters;
+        this.secured = secured;
+        this.admin = Admin.create(administrator());
+    }
+
+    private Map<String, Object> administrator() {
+        Map<String, Object> settings = secured ? ClusterSecurity.ofAdministrator() : new HashMap<>();
+        settings.put("bootstrap.servers", secured ? each(MixedCluster::interBrokerAddress) : bootstrap);
+        settings.put("request.timeout.ms", 3_000);
+        return settings;
+    }
+
+    /** Returns the settings of a client. The user counts only in a secured cluster. */
+    Map<String, Object> clientOf(String user) {
+        Map<String, Object> settings = new HashMap<>(secured ? ClusterSecurity.ofUser(user) : Map.of());
+        settings.put("bootstrap.servers", bootstrap);
+        return settings;
+    }
+
+    /** Runs one of Kafka's tools as the administrator, and returns its output. */
+    String tool(String mainClass, String arguments) throws Exception {
+        Map<String, Object> settings = administrator();
+        Path login = Files.write(
+                folder.resolve("admin.properties"),
+                settings.entrySet().stream()
+                        .filter(setting -> !setting.getKey().equals("request.timeout.ms"))
+                        .map(Object::toString)
+                        .toList());
+        List<String> all = new ArrayList<>(List.of(
+                "--bootstrap-server",
+                settings.get("bootstrap.servers").toString(),
+                "--command-config",
+                login.toString()));
+        all.addAll(List.of(arguments.split(" ")));
+        Files.deleteIfExists(log(TOOL, Product.KAFKA));
+        int status = launch(TOOL, Product.KAFKA, mainClass, all).waitFor();
+        String output = Files.readString(log(TOOL, Product.KAFKA));
+        assertThat(status).as(output).isZero();
+        return output;
+    }
+
+    private Path log(int id, Product product) {
+        return folder.resolve(product + "-" + id + ".log");
     }
 
     /** Starts all nodes on new directories, and creates the topic. */
@@ -83,11 +132,14 @@ final class MixedCluster implements AutoCloseable {
 
     private List<String> settings(int id) {
         boolean votes = NODES.contains(id);
-        return List.of(
+        String ofBroker = secured
+                ? "CLIENTS://" + brokerAddress(id) + ",BROKERS://" + interBrokerAddress(id)
+                : "PLAINTEXT://" + brokerAddress(id);
+        List<String> settings = new ArrayList<>(List.of(
                 "node.id=" + id,
                 votes ? "process.roles=broker,controller" : "process.roles=broker",
                 "log.dirs=" + folder.resolve("data-" + id),
-                "listeners=PLAINTEXT://" + brokerAddress(id) + (votes ? ",CONTROLLER://" + controllerAddress(id) : ""),
+                "listeners=" + ofBroker + (votes ? ",CONTROLLER://" + controllerAddress(id) : ""),
                 "controller.listener.names=CONTROLLER",
                 staticVoters
                         ? "controller.quorum.voters=" + each(voter -> voter + "@" + controllerAddress(voter))
@@ -96,7 +148,11 @@ final class MixedCluster implements AutoCloseable {
                 "offsets.topic.num.partitions=3",
                 "transaction.state.log.num.partitions=3",
                 "metadata.log.max.record.bytes.between.snapshots=5000",
-                "group.initial.rebalance.delay.ms=0");
+                "group.initial.rebalance.delay.ms=0"));
+        if (secured) {
+            settings.addAll(ClusterSecurity.ofNode());
+        }
+        return settings;
     }
 
     void start(int id, Product product) throws IOException {
@@ -130,8 +186,8 @@ final class MixedCluster implements AutoCloseable {
         return new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(product + "-" + id + ".log").toFile()))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(log(id, product).toFile()))
                 .start();
     }
 
@@ -179,8 +235,12 @@ final class MixedCluster implements AutoCloseable {
         return folder.resolve("node-" + id + ".properties");
     }
 
-    private static String brokerAddress(int id) {
+    static String brokerAddress(int id) {
         return "127.0.0.1:" + (FIRST_PORT + id);
+    }
+
+    private static String interBrokerAddress(int id) {
+        return brokerAddress(EXTRA_BROKER + id);
     }
 
     private static String controllerAddress(int id) {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class SteadyClients implements AutoCloseable {
     private static final int LINGER_MS = 100;
 
-    private final String bootstrap;
+    private final Map<String, Object> client;
     private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
     private final Map<String, Queue<String>> readByGroup =
             Map.of("classic", new ConcurrentLinkedQueue<>(), "consumer", new ConcurrentLinkedQueue<>());
@@ -39,15 +39,17 @@ final class SteadyClients implements AutoCloseable {
     private volatile boolean writing = true;
     private volatile boolean reading = true;
 
-    SteadyClients(String bootstrap) {
-        this.bootstrap = bootstrap;
+    /** @param client the addresses and the login */
+    SteadyClients(Map<String, Object> client) {
+        this.client = client;
         writers.add(threads.submit(this::writeIdempotently));
         writers.add(threads.submit(this::writeInTransactions));
         readByGroup.forEach((protocol, values) -> readers.add(threads.submit(() -> read(protocol, values))));
     }
 
-    static KafkaProducer<String, String> producer(String bootstrap, Map<String, Object> own) {
-        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", bootstrap, "linger.ms", LINGER_MS));
+    static KafkaProducer<String, String> producer(Map<String, Object> client, Map<String, Object> own) {
+        Map<String, Object> config = new HashMap<>(client);
+        config.put("linger.ms", LINGER_MS);
         config.putAll(own);
         return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }
@@ -67,7 +69,7 @@ final class SteadyClients implements AutoCloseable {
     }
 
     private Void writeIdempotently() throws Exception {
-        try (var producer = producer(bootstrap, Map.of())) {
+        try (var producer = producer(client, Map.of())) {
             for (int round = 0; writing; round++) {
                 acknowledged.addAll(writeRound(producer, "plain-" + round));
             }
@@ -76,7 +78,7 @@ final class SteadyClients implements AutoCloseable {
     }
 
     private Void writeInTransactions() throws Exception {
-        try (var producer = producer(bootstrap, Map.of("transactional.id", "steady"))) {
+        try (var producer = producer(client, Map.of("transactional.id", "steady"))) {
             producer.initTransactions();
             while (writing) {
                 producer.beginTransaction();
@@ -103,22 +105,19 @@ final class SteadyClients implements AutoCloseable {
     }
 
     private KafkaConsumer<String, String> consumer(String group, String protocol) {
-        var consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        bootstrap,
-                        "group.id",
-                        group,
-                        "group.protocol",
-                        protocol,
-                        "auto.offset.reset",
-                        "earliest",
-                        "isolation.level",
-                        "read_committed",
-                        "enable.auto.commit",
-                        false),
-                new StringDeserializer(),
-                new StringDeserializer());
+        Map<String, Object> config = new HashMap<>(client);
+        config.putAll(Map.of(
+                "group.id",
+                group,
+                "group.protocol",
+                protocol,
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed",
+                "enable.auto.commit",
+                false));
+        var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of(MixedCluster.TOPIC));
         return consumer;
     }
