@@ -111,9 +111,9 @@ class AuthorizerTest {
                 "java.lang.String | super.users | User:a | the class must implement",
                 STANDARD + " | super.users | admin | principalType:principalName",
                 STANDARD + " | super.user | User:a | Did you mean super.users",
-                "dev.millrace.broker.AuthorizerTest$ByName | super.users | User:a | can't start"
-            },
-            quoteCharacter = '"')
+                "dev.millrace.broker.AuthorizerTest$ByName | super.users | User:a | has failed: java.lang.IllegalStateException: forbidden.name is not set",
+                "dev.millrace.broker.AuthorizerTest$ByName | early.start.listeners | PLAINTEXT | only controller listeners"
+            })
     void refuses_to_start_in_one_line(String type, String setting, String value, String message) {
         assertThatThrownBy(() -> RunningBroker.in(folder, Map.of("authorizer.class.name", type, setting, value)))
                 .isInstanceOf(ConfigException.class)

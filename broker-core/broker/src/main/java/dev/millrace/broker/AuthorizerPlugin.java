@@ -2,7 +2,9 @@ package dev.millrace.broker;
 
 import dev.millrace.broker.authorizer.NodeAuthorizer;
 import dev.millrace.broker.authorizer.ServerInfo;
+import dev.millrace.broker.config.Settings;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,6 +18,7 @@ import org.apache.kafka.server.authorizer.Authorizer;
 final class AuthorizerPlugin {
 
     static final String SETTING = "authorizer.class.name";
+    private static final String EARLY_START = "early.start.listeners";
     private static final String SUPER_USERS = "super.users";
 
     /** The settings that have an effect only beside an authorizer. */
@@ -23,9 +26,14 @@ final class AuthorizerPlugin {
 
     private AuthorizerPlugin() {}
 
-    /** @throws ConfigException with a one-line message for the user: a missing class, or settings that it rejects */
-    static NodeAuthorizer create(BrokerConfig config) {
-        PluginClass<Authorizer> type = classIn(config);
+    /**
+     * @param onFailure gets one line for the user when the plugin fails later
+     * @throws ConfigException with a one-line message for the user: a missing class, or settings that it rejects
+     */
+    static NodeAuthorizer create(BrokerConfig config, Consumer<String> onFailure) {
+        PluginClass<Authorizer> type =
+                new PluginClass<>(SETTING, config.configured().getOrDefault(SETTING, ""), Authorizer.class);
+        requireNoEarlyClients(config, type);
         Authorizer plugin = type.instantiate();
         try {
             type.configure(plugin, config.all());
@@ -33,25 +41,37 @@ final class AuthorizerPlugin {
             Utils.closeQuietly(plugin, SETTING);
             throw e;
         }
-        return new NodeAuthorizer(plugin, config.configured().getOrDefault(SUPER_USERS, ""));
+        return new NodeAuthorizer(
+                plugin,
+                config.configured().getOrDefault(SUPER_USERS, ""),
+                cause -> onFailure.accept(SETTING + "=" + type.name() + ": the authorizer has failed: " + cause));
     }
 
-    private static PluginClass<Authorizer> classIn(BrokerConfig config) {
-        return new PluginClass<>(SETTING, config.configured().getOrDefault(SETTING, ""), Authorizer.class);
+    /** A plugin that reads its rules through a broker's listener would wait for that listener for ever. */
+    private static void requireNoEarlyClients(BrokerConfig config, PluginClass<Authorizer> type) {
+        for (String name : config.configured()
+                .getOrDefault(EARLY_START, "")
+                .toUpperCase(Locale.ROOT)
+                .split(",", -1)) {
+            if (!name.isBlank()
+                    && !config.listeners().ofController().contains(name.strip())
+                    && !type.name().equals(Settings.STANDARD_AUTHORIZER)) {
+                throw new ConfigException(EARLY_START + " has " + name.strip()
+                        + ", but only controller listeners start before the authorizer: remove it if " + type.name()
+                        + " can load without it");
+            }
+        }
     }
 
     /**
      * Completes when clients may be admitted. Controller listeners start early, because the ACLs arrive through them.
-     *
-     * @param onFailure gets one line for the user if the plugin can't start
      */
     static CompletableFuture<Void> start(
             NodeAuthorizer authorizer,
             BrokerConfig config,
             String clusterId,
             List<Endpoint> ofBroker,
-            List<Endpoint> ofController,
-            Consumer<String> onFailure) {
+            List<Endpoint> ofController) {
         List<Endpoint> endpoints =
                 Stream.concat(ofBroker.stream(), ofController.stream()).toList();
         ServerInfo node = new ServerInfo(
@@ -64,13 +84,6 @@ final class AuthorizerPlugin {
                         .findFirst()
                         .orElse(endpoints.get(0)),
                 ofController.stream().map(Endpoint::listener).toList());
-        return CompletableFuture.completedFuture(node)
-                .thenCompose(authorizer::start)
-                .exceptionally(failure -> {
-                    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                    ConfigException refused = classIn(config).refused("can't start: " + cause, cause);
-                    onFailure.accept(String.valueOf(refused.getMessage()));
-                    throw refused;
-                });
+        return authorizer.start(node);
     }
 }

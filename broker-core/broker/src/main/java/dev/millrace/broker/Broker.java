@@ -97,7 +97,8 @@ public final class Broker implements AutoCloseable {
             this.reporters = register(new MetricsReporters(config));
             this.policies = register(new OperatorPolicies(config)).policies();
             this.tls = register(metrics.add(config.security().openTls()));
-            NodeAuthorizer authorizer = config.hasAuthorizer() ? register(AuthorizerPlugin.create(config)) : null;
+            NodeAuthorizer authorizer =
+                    config.hasAuthorizer() ? register(AuthorizerPlugin.create(config, failure::complete)) : null;
             // Bind the ports first: a port in use is the most common error, and nothing has been changed yet.
             this.network = register(metrics.add(new NetworkServer(config.network(), tls, quotas, fatal)));
             this.advertised = config.listeners().advertisedFor(network.bind());
@@ -241,7 +242,7 @@ public final class Broker implements AutoCloseable {
         NodeAuthorizer authorizer = environment.authorizer();
         return authorizer == null
                 ? CompletableFuture.completedFuture(null)
-                : AuthorizerPlugin.start(authorizer, config, clusterId, ofBroker, ofController, failure::complete);
+                : AuthorizerPlugin.start(authorizer, config, clusterId, ofBroker, ofController);
     }
 
     private PeerClient newClient(@Nullable ListenerSettings security) {

@@ -83,13 +83,7 @@ final class QuorumNode {
         loader = new ImageLoader(raft, settings.quorum(), loop, environment.diskPool(), this::onChange);
         NodeAuthorizer authorizer = environment.authorizer();
         if (authorizer != null) {
-            loader.caughtUp().thenRun(() -> authorizer.load(entry.image)).exceptionally(failure -> {
-                environment
-                        .onFailure()
-                        .accept(AuthorizerPlugin.SETTING + ": the authorizer can't load the ACLs: "
-                                + failure.getCause());
-                return null;
-            });
+            loader.whenCaughtUp(() -> authorizer.load(entry.image));
         }
         listed = found.listed()
                 || identity.controllerEndpoints().stream()

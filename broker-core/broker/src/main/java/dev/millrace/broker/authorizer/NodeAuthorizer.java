@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.errors.AuthorizerNotReadyException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.Monitorable;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -48,6 +50,7 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
     private final Authorizer plugin;
     private final Set<String> superUsers;
     private final @Nullable AclFeed feed;
+    private final Consumer<Throwable> onFailure;
 
     /** Whether the answers depend on the stored ACLs alone. */
     private final boolean standard;
@@ -61,8 +64,10 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
     /**
      * @param plugin configured already; owned by this object afterwards
      * @param superUsers the value of super.users
+     * @param onFailure has to stop the node: the plugin can't start, or lacks a change of the ACLs
      */
-    public NodeAuthorizer(Authorizer plugin, String superUsers) {
+    public NodeAuthorizer(Authorizer plugin, String superUsers, Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.plugin = plugin;
         this.superUsers =
                 Stream.of(superUsers.split(";", -1)).map(String::strip).collect(Collectors.toSet());
@@ -113,6 +118,16 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
      * @return completes when all listeners may admit clients
      */
     public CompletableFuture<Void> start(ServerInfo node) {
+        return CompletableFuture.completedFuture(node)
+                .thenCompose(this::startPlugin)
+                .whenComplete((ready, failure) -> {
+                    if (failure != null) {
+                        onFailure.accept(Errors.maybeUnwrapException(failure));
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> startPlugin(ServerInfo node) {
         CompletableFuture<?>[] listeners = plugin.start(node).values().stream()
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture<?>[]::new);
@@ -124,15 +139,23 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
     public void load(ClusterImage image) {
         loaded = true;
         if (feed != null) {
-            feed.load(image);
+            failOnError(() -> feed.load(image));
         }
     }
 
     /** Passes on a change; those before {@link #load} are part of its image. Metadata loop only. */
     public void onChange(ImageChange change) {
         if (feed != null && loaded && !change.changedAcls().isEmpty()) {
-            feed.apply(change);
+            failOnError(() -> feed.apply(change));
             remembered = new ConcurrentHashMap<>();
+        }
+    }
+
+    private void failOnError(Runnable update) {
+        try {
+            update.run();
+        } catch (RuntimeException e) {
+            onFailure.accept(e);
         }
     }
 

@@ -31,7 +31,7 @@ public final class Settings {
             "authorizer.class.name");
 
     /** Has no settings of its own, so a misspelt name beside it stays an error. */
-    private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    public static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     private final Map<String, String> configured = new TreeMap<>();
     private final Map<String, String> defaults;

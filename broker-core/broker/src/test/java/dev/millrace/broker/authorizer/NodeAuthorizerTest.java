@@ -49,6 +49,7 @@ class NodeAuthorizerTest {
     private static final Endpoint CLIENTS = new Endpoint("CLIENTS", SecurityProtocol.SSL, "localhost", 1);
     private static final AclBinding ORDERS = allow("ann", READ, TOPIC, "orders");
 
+    private final List<Throwable> failures = new ArrayList<>();
     private NodeAuthorizer authorizer = around(new StandardAuthorizer());
     private ClusterImage image = ClusterImage.empty("cluster");
 
@@ -121,6 +122,21 @@ class NodeAuthorizerTest {
     }
 
     @Test
+    void reports_a_plugin_that_misses_a_deletion() {
+        authorizer = around(new StandardAuthorizer() {
+            @Override
+            public void removeAcl(Uuid id) {
+                throw new IllegalStateException("broken");
+            }
+        });
+        startWith(ORDERS);
+
+        change(List.of(), List.of(ORDERS));
+
+        assertThat(failures).singleElement().hasFieldOrPropertyWithValue("message", "broken");
+    }
+
+    @Test
     void forgets_a_right_on_any_topic_with_its_acl() {
         AclBinding writing = allow("ann", WRITE, TOPIC, "orders");
         startWith(writing);
@@ -165,9 +181,9 @@ class NodeAuthorizerTest {
         }
     }
 
-    private static NodeAuthorizer around(Authorizer plugin) {
+    private NodeAuthorizer around(Authorizer plugin) {
         plugin.configure(Map.of("super.users", SUPER_USERS));
-        return new NodeAuthorizer(plugin, SUPER_USERS);
+        return new NodeAuthorizer(plugin, SUPER_USERS, failures::add);
     }
 
     private CompletableFuture<Void> start() {

@@ -1,12 +1,13 @@
 package dev.millrace.broker.metadata.image;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
 
 /**
  * The client quotas, SCRAM credentials and ACLs of the cluster. Immutable; any thread.
@@ -39,18 +40,15 @@ public record ClientImage(
 
     private static <K, V> Map<K, Map<String, V>> with(
             Map<K, Map<String, V>> all, K owner, String key, @Nullable V value) {
-        Map<K, Map<String, V>> changed = new HashMap<>(all);
+        // A persistent map: a copy for each of many thousand users would make the load of an image quadratic.
+        PMap<K, Map<String, V>> owners =
+                all instanceof PMap<K, Map<String, V>> shared ? shared : HashTreePMap.from(all);
         Map<String, V> ofOwner = new TreeMap<>(all.getOrDefault(owner, Map.of()));
         if (value == null) {
             ofOwner.remove(key);
         } else {
             ofOwner.put(key, value);
         }
-        if (ofOwner.isEmpty()) {
-            changed.remove(owner);
-        } else {
-            changed.put(owner, Map.copyOf(ofOwner));
-        }
-        return Map.copyOf(changed);
+        return ofOwner.isEmpty() ? owners.minus(owner) : owners.plus(owner, Map.copyOf(ofOwner));
     }
 }

@@ -28,6 +28,7 @@ import org.apache.kafka.server.fault.FaultHandler;
 import org.apache.kafka.server.fault.FaultHandlerException;
 import org.apache.kafka.snapshot.SnapshotReader;
 import org.apache.kafka.snapshot.SnapshotWriter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,7 @@ public final class ImageLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ImageLoader.class);
     private static final int SNAPSHOT_BATCH_RECORDS = 1024;
 
-    private record Waiter(long offset, CompletableFuture<Void> loaded) {}
+    private record Waiter(long offset, Runnable task) {}
 
     private final RaftNode raft;
     private final QuorumSettings settings;
@@ -45,7 +46,7 @@ public final class ImageLoader {
     private final Consumer<ImageChange> onChange;
     private final MetadataBatchLoader batches;
     private final List<Waiter> waiters = new ArrayList<>();
-    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+    private volatile @Nullable Runnable onCaughtUp;
     private volatile MetadataImage loaded = MetadataImage.EMPTY;
     private ClusterImage converted;
     private long bytesSinceSnapshot;
@@ -84,21 +85,21 @@ public final class ImageLoader {
                 .toList();
     }
 
-    /** Completes on the loop once an image has reached the first high watermark that this node has learned. Any thread. */
-    public CompletableFuture<Void> caughtUp() {
-        return caughtUp;
+    /** Runs the task on the loop once an image has reached the first high watermark that this node learns. Call before the quorum starts. */
+    public void whenCaughtUp(Runnable task) {
+        onCaughtUp = task;
     }
 
     /** Completes on the loop once an image has everything that this node knows to be committed now. Any thread. */
     public CompletableFuture<Void> whenCommittedIsLoaded() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        raft.environment().loop().execute(() -> awaitHighWatermark(done));
+        raft.environment().loop().execute(() -> awaitHighWatermark(() -> done.complete(null)));
         return done;
     }
 
     /** Quorum loop only. */
-    private void awaitHighWatermark(CompletableFuture<Void> done) {
-        Waiter waiter = new Waiter(raft.client().highWatermark().orElse(0) - 1, done);
+    private void awaitHighWatermark(Runnable task) {
+        Waiter waiter = new Waiter(raft.client().highWatermark().orElse(0) - 1, task);
         loop.execute(() -> {
             waiters.add(waiter);
             releaseWaiters();
@@ -110,7 +111,7 @@ public final class ImageLoader {
                 .filter(waiter -> waiter.offset() <= loaded.offset())
                 .toList();
         waiters.removeAll(due);
-        due.forEach(waiter -> waiter.loaded().complete(null));
+        due.forEach(waiter -> waiter.task().run());
     }
 
     private void publish(MetadataImage image) {
@@ -166,13 +167,12 @@ public final class ImageLoader {
 
     /** Called on the quorum loop. kafka-raft delivers nothing more until a reader is closed. */
     private final class Commits implements RaftClient.Listener<ApiMessageAndVersion> {
-        private boolean committed;
-
         @Override
         public void handleCommit(org.apache.kafka.raft.BatchReader<ApiMessageAndVersion> reader) {
-            if (!committed) {
-                committed = true;
-                awaitHighWatermark(caughtUp);
+            Runnable first = onCaughtUp;
+            if (first != null) {
+                onCaughtUp = null;
+                awaitHighWatermark(first);
             }
             load(reader::close, () -> loadBatches(reader));
         }
