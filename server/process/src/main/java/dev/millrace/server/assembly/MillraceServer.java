@@ -1,5 +1,6 @@
 package dev.millrace.server.assembly;
 
+import java.util.function.Supplier;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
@@ -148,6 +149,15 @@ public final class MillraceServer implements AutoCloseable {
             }
         }
         HttpPlan.of(settings);
+    }
+
+    /** Returns the file for the audit log of such a server, found on demand; empty if its lines belong in the main log. */
+    public static Optional<Supplier<Path>> auditLogFile(ServerConfig settings) {
+        String file = settings.auditLogFile();
+        if (file.equals("stderr") || (file.isEmpty() && !settings.hasNode())) {
+            return Optional.empty();
+        }
+        return Optional.of(() -> file.isEmpty() ? BrokerConfig.parse(settings.broker()).logDirs().get(0).resolve("audit.log") : Path.of(file));
     }
 
     /** Returns the settings of the Connect worker of such a server. */

@@ -55,6 +55,9 @@ public final class ServerConfig {
     /** The file with the users and ACLs of a new cluster: see {@link FirstUsers}. */
     public static final String FIRST_USERS_FILE = "first.users.file";
 
+    /** The file for refused logins and requests. */
+    public static final String AUDIT_LOG_FILE = "audit.log.file";
+
     /** The prefix of settings for the Connect worker. */
     public static final String CONNECT_PREFIX = "connect.";
 
@@ -141,7 +144,9 @@ public final class ServerConfig {
                     ConfigDef.Type.STRING,
                     null,
                     ConfigDef.Importance.MEDIUM,
-                    "JSON file with the SCRAM users and ACLs that a broker stores once, in a cluster that has none.");
+                    "JSON file with the SCRAM users and ACLs that a broker stores once, in a cluster that has none.")
+ .define(AUDIT_LOG_FILE, ConfigDef.Type.STRING, null, ConfigDef.Importance.MEDIUM,
+ "File for refused logins and requests, or `stderr`. The default is `audit.log` in the first of `log.dirs`; without a broker or controller, `stderr`.");
 
     private static final Map<String, String> DEFAULTS = defaults();
 
@@ -155,8 +160,7 @@ public final class ServerConfig {
             CONSOLE_ACCESS,
             BOOTSTRAP_SERVERS,
             SCHEMA_REGISTRY_URL,
-            FIRST_USERS_FILE,
-            SCHEMAS_TOPIC,
+            FIRST_USERS_FILE, AUDIT_LOG_FILE, SCHEMAS_TOPIC,
             SCHEMAS_LISTENERS);
 
     /**
@@ -340,6 +344,11 @@ public final class ServerConfig {
             throw new UserError(HTTP_LOGINS_ENABLE + " is '" + value + "': set it to true or false");
         }
         return value.isEmpty() ? Optional.empty() : Optional.of(Boolean.parseBoolean(value));
+    }
+
+    /** Returns {@value #AUDIT_LOG_FILE} as it was typed; empty for none. */
+    public String auditLogFile() {
+        return raw(AUDIT_LOG_FILE).strip();
     }
 
     /** Returns host names separated by commas; see {@link AllowedHosts}. */

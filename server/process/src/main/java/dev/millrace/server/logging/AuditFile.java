@@ -1,5 +1,6 @@
 package dev.millrace.server.logging;
 
+import java.util.function.Supplier;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.server.TerminalText;
 import java.io.IOException;
@@ -20,13 +21,12 @@ final class AuditFile extends Handler {
 
     private static final Logger MAIN = Logger.getLogger(AuditFile.class.getName());
 
-    private final Path file;
+    private final Supplier<Path> place;
     private final long bytesMax;
     private @Nullable LogFile open;
     private boolean failed;
 
-    AuditFile(Path file, long bytesMax) {
-        this.file = file;
+    AuditFile(Supplier<Path> place, long bytesMax) { this.place = place;
         this.bytesMax = bytesMax;
     }
 
@@ -43,6 +43,7 @@ final class AuditFile extends Handler {
     }
 
     private void open() {
+ Path file = place.get();
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             LogFile opened = new LogFile(file, bytesMax);

@@ -1,5 +1,6 @@
 package dev.millrace.server.logging;
 
+import java.util.function.Supplier;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.server.UserError;
@@ -91,7 +92,7 @@ public final class Logs {
     }
 
     /** Moves the lines about refusals out of the main log, to this file. It is created with the first line. */
-    public static void auditTo(Path file) {
+    public static void auditTo(Supplier<Path> file) {
         if (!isConfiguredElsewhere()) {
             for (Handler old : AUDIT.getHandlers()) {
                 AUDIT.removeHandler(old);

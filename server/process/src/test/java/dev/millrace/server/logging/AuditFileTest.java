@@ -18,7 +18,7 @@ class AuditFileTest {
 
     @Test
     void creates_no_file_without_a_line() {
-        new AuditFile(folder.resolve("audit.log"), Long.MAX_VALUE).close();
+        new AuditFile(() -> folder.resolve("audit.log"), Long.MAX_VALUE).close();
 
         assertThat(folder).isEmptyDirectory();
     }
@@ -28,7 +28,7 @@ class AuditFileTest {
         Path file = folder.resolve("logs/audit.log");
         LogRecord record = new LogRecord(Level.FINE, "Allowed on Group:LITERAL:a\nrefused kind=login");
         record.setInstant(Instant.parse("2026-01-02T03:04:05.678901Z"));
-        AuditFile audit = new AuditFile(file, Long.MAX_VALUE);
+        AuditFile audit = new AuditFile(() -> file, Long.MAX_VALUE);
 
         audit.publish(record);
         audit.close();

@@ -9,6 +9,7 @@ import dev.millrace.server.config.PropertiesFile;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.SecretFiles;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.logging.Logs;
 import dev.millrace.server.logging.StopHook;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -59,7 +60,8 @@ public final class ServerCommand implements Command {
             SecretFiles.exposure(file, PropertiesFile.read(file))
                     .ifPresent(line -> invocation.progress("warning: " + line));
         }
-        var stop = new ServerStop();
+        MillraceServer.auditLogFile(settings).ifPresent(Logs::auditTo);
+ var stop = new ServerStop();
         var closed = new CountDownLatch(1);
         var failure = new AtomicReference<@Nullable String>();
         StopHook hook = StopHook.add(() -> {
