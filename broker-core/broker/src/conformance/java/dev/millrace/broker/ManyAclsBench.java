@@ -46,13 +46,12 @@ class ManyAclsBench {
             time("list all", () -> assertThat(
                             admin.describeAcls(AclBindingFilter.ANY).values().get())
                     .hasSize(ACLS + 2 * SINGLES));
-            time("delete " + PER_REQUEST + " by a filter each", () -> assertThat(
-                            admin.deleteAcls(acls(0, PER_REQUEST).stream()
-                                            .map(AclBinding::toFilter)
-                                            .toList())
-                                    .all()
-                                    .get())
-                    .hasSize(PER_REQUEST));
+            time("delete " + SINGLES + " by a filter each", () -> assertThat(admin.deleteAcls(acls(0, SINGLES).stream()
+                                    .map(AclBinding::toFilter)
+                                    .toList())
+                            .all()
+                            .get())
+                    .hasSize(SINGLES));
             cluster.stop(1);
             time("start", () -> cluster.start(1));
         }

@@ -103,7 +103,7 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
 
     /** Lets this node's controller store changes of the ACLs. Call before the quorum starts. */
     public void storeIn(ControllerHost host, ImageLoader images) {
-        storeIn(new QuorumAclStore(host, images));
+        storeIn(new QuorumAclStore(host, images, plugin::aclCount));
     }
 
     private void storeIn(AclMutator store) {
@@ -115,16 +115,18 @@ public final class NodeAuthorizer implements AccessPolicy, AutoCloseable {
     /**
      * Starts the plugin. May block. Until then only super users are admitted.
      *
-     * @return completes when all listeners may admit clients
+     * @return completes when all listeners may admit clients; never if the plugin fails
      */
     public CompletableFuture<Void> start(ServerInfo node) {
-        return CompletableFuture.completedFuture(node)
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        CompletableFuture.completedFuture(node)
                 .thenCompose(this::startPlugin)
-                .whenComplete((ready, failure) -> {
-                    if (failure != null) {
-                        onFailure.accept(Errors.maybeUnwrapException(failure));
-                    }
+                .thenAccept(ready::complete)
+                .exceptionally(failure -> {
+                    onFailure.accept(Errors.maybeUnwrapException(failure));
+                    return null;
                 });
+        return ready;
     }
 
     private CompletableFuture<Void> startPlugin(ServerInfo node) {

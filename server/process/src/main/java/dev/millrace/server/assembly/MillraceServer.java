@@ -1,6 +1,5 @@
 package dev.millrace.server.assembly;
 
-import java.util.function.Supplier;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
@@ -157,7 +157,9 @@ public final class MillraceServer implements AutoCloseable {
         if (file.equals("stderr") || (file.isEmpty() && !settings.hasNode())) {
             return Optional.empty();
         }
-        return Optional.of(() -> file.isEmpty() ? BrokerConfig.parse(settings.broker()).logDirs().get(0).resolve("audit.log") : Path.of(file));
+        return Optional.of(() -> file.isEmpty()
+                ? BrokerConfig.parse(settings.broker()).logDirs().get(0).resolve("audit.log")
+                : Path.of(file));
     }
 
     /** Returns the settings of the Connect worker of such a server. */

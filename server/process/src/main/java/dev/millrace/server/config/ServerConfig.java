@@ -145,8 +145,12 @@ public final class ServerConfig {
                     null,
                     ConfigDef.Importance.MEDIUM,
                     "JSON file with the SCRAM users and ACLs that a broker stores once, in a cluster that has none.")
- .define(AUDIT_LOG_FILE, ConfigDef.Type.STRING, null, ConfigDef.Importance.MEDIUM,
- "File for refused logins and requests, or `stderr`. The default is `audit.log` in the first of `log.dirs`; without a broker or controller, `stderr`.");
+            .define(
+                    AUDIT_LOG_FILE,
+                    ConfigDef.Type.STRING,
+                    null,
+                    ConfigDef.Importance.MEDIUM,
+                    "File for refused logins and requests, or `stderr`. The default is `audit.log` in the first of `log.dirs`; without a broker or controller, `stderr`.");
 
     private static final Map<String, String> DEFAULTS = defaults();
 
@@ -160,7 +164,9 @@ public final class ServerConfig {
             CONSOLE_ACCESS,
             BOOTSTRAP_SERVERS,
             SCHEMA_REGISTRY_URL,
-            FIRST_USERS_FILE, AUDIT_LOG_FILE, SCHEMAS_TOPIC,
+            FIRST_USERS_FILE,
+            AUDIT_LOG_FILE,
+            SCHEMAS_TOPIC,
             SCHEMAS_LISTENERS);
 
     /**

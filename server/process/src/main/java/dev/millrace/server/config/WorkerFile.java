@@ -49,7 +49,8 @@ final class WorkerFile {
                     ServerConfig.HTTP_LOGINS_RECHECK_MS,
                     ServerConfig.HTTP_SESSION_IDLE_TIMEOUT_MS,
                     ServerConfig.HTTP_SESSION_MAX_AGE_MS,
-                    ServerConfig.AUDIT_LOG_FILE, ServerConfig.SCHEMAS_TOPIC,
+                    ServerConfig.AUDIT_LOG_FILE,
+                    ServerConfig.SCHEMAS_TOPIC,
                     ServerConfig.SCHEMAS_LISTENERS -> settings.put(key, value);
             default -> settings.put(ServerConfig.CONNECT_PREFIX + key, value);
         }

@@ -1,12 +1,12 @@
 package dev.millrace.server.logging;
 
-import java.util.function.Supplier;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.server.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.function.Supplier;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -26,7 +26,8 @@ final class AuditFile extends Handler {
     private @Nullable LogFile open;
     private boolean failed;
 
-    AuditFile(Supplier<Path> place, long bytesMax) { this.place = place;
+    AuditFile(Supplier<Path> place, long bytesMax) {
+        this.place = place;
         this.bytesMax = bytesMax;
     }
 
@@ -43,7 +44,7 @@ final class AuditFile extends Handler {
     }
 
     private void open() {
- Path file = place.get();
+        Path file = place.get();
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             LogFile opened = new LogFile(file, bytesMax);

@@ -1,6 +1,5 @@
 package dev.millrace.server.logging;
 
-import java.util.function.Supplier;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import dev.millrace.server.UserError;
@@ -10,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;

@@ -61,7 +61,7 @@ public final class ServerCommand implements Command {
                     .ifPresent(line -> invocation.progress("warning: " + line));
         }
         MillraceServer.auditLogFile(settings).ifPresent(Logs::auditTo);
- var stop = new ServerStop();
+        var stop = new ServerStop();
         var closed = new CountDownLatch(1);
         var failure = new AtomicReference<@Nullable String>();
         StopHook hook = StopHook.add(() -> {
