@@ -196,6 +196,11 @@ public final class BrokerConfig {
         return hasAuthorizer() || security.hasLogins();
     }
 
+    /** Returns whether the node opens or connects to a listener with TLS. */
+    public boolean usesTls() {
+        return security.secured().values().stream().anyMatch(listener -> SecuritySettings.usesTls(listener.protocol()));
+    }
+
     boolean hasAuthorizer() {
         return hasAuthorizer(settings);
     }

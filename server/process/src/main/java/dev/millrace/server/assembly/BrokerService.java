@@ -3,6 +3,7 @@ package dev.millrace.server.assembly;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.server.UserError;
+import dev.millrace.server.config.HttpsSettings;
 import dev.millrace.server.config.Role;
 import dev.millrace.server.config.ServerConfig;
 import jakarta.annotation.Priority;
@@ -10,6 +11,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,12 +31,23 @@ class BrokerService {
 
     void start(@Observes @Priority(Starting.BROKER) Starting starting) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
-            broker = Broker.start(BrokerConfig.parse(settings.broker()));
+            broker = Broker.start(config());
             Path firstUsers = settings.firstUsersFile();
             if (firstUsers != null && settings.has(Role.BROKER)) {
                 FirstUsersLoader.storeOnce(firstUsers, broker);
             }
         }
+    }
+
+    /** Leaves out the settings that only HTTPS reads, or the broker would report that they have no effect. */
+    private BrokerConfig config() {
+        Map<String, String> own = settings.broker();
+        BrokerConfig config = BrokerConfig.parse(own);
+        if (config.usesTls() || !HttpPlan.of(settings).hasHttps()) {
+            return config;
+        }
+        own.keySet().removeIf(name -> HttpsSettings.reads(settings, name));
+        return BrokerConfig.parse(own);
     }
 
     void stop(@Observes @Priority(Stopping.BROKER) Stopping stopping) {

@@ -73,6 +73,14 @@ public final class HttpsSettings {
         }
     }
 
+    /** Returns whether an HTTPS listener would read this setting of the broker. */
+    public static boolean reads(ServerConfig settings, String name) {
+        return name.equals(SSL_PRINCIPAL_MAPPING_RULES_CONFIG)
+                || (name.startsWith("ssl.")
+                        && settings.withPrefix(PREFIX).isEmpty()
+                        && settings.withPrefix(OF_WORKER + PREFIX).isEmpty());
+    }
+
     /** A misspelt name would leave the weaker default. A plugin that makes the engines may have further settings. */
     private void requireKnown(Map<String, Object> chosen) {
         if (!prefix.endsWith(PREFIX) || chosen.containsKey(SSL_ENGINE_FACTORY_CLASS_CONFIG)) {

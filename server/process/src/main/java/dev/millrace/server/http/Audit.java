@@ -2,6 +2,7 @@ package dev.millrace.server.http;
 
 import dev.millrace.broker.audit.AuditLog;
 import io.undertow.server.HttpServerExchange;
+import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,17 @@ final class Audit {
 
     static void route(HttpServerExchange exchange, @Nullable KafkaPrincipal user, String reason) {
         write(AuditLog.Kind.HTTP, exchange, user == null ? null : user.toString(), reason);
+    }
+
+    static void handshake(InetAddress from) {
+        AuditLog.refused(
+                AuditLog.Kind.LOGIN,
+                "from",
+                from.getHostAddress(),
+                "listener",
+                "HTTPS",
+                "reason",
+                "the TLS handshake failed");
     }
 
     /** Leaves out the query, where a client may have put a secret. */

@@ -27,6 +27,7 @@ final class Authentication {
         void handle(Login login) throws Exception;
     }
 
+    private static final int TOKEN_LENGTH_MAX = 32 << 10;
     private static final String IDLE_SECONDS = "X-Millrace-Idle";
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
 
@@ -103,6 +104,9 @@ final class Authentication {
         }
         String value = header.substring(header.indexOf(' ') + 1).strip();
         if (hasToken(exchange)) {
+            if (value.length() > TOKEN_LENGTH_MAX) {
+                throw Denial.refused("The token has more than " + TOKEN_LENGTH_MAX + " characters: get a shorter one");
+            }
             return Optional.of(new Credential.Token(value));
         }
         if (SessionCookie.isFromConsole(exchange)) {

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 import org.xnio.ChannelListener;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
+import org.xnio.ssl.SslConnection;
 
 /** Owns the certificates of the HTTPS listeners, encrypts their connections, and names their clients. Thread-safe. */
 public final class Https implements AutoCloseable {
@@ -69,13 +70,17 @@ public final class Https implements AutoCloseable {
 
     /** Returns a listener that passes each new connection on as an encrypted one. */
     ChannelListener<StreamConnection> encrypting(ChannelListener<StreamConnection> next) {
-        Constructor<? extends StreamConnection> encrypted = connectionConstructor();
+        Constructor<? extends SslConnection> encrypted = connectionConstructor();
         ByteBufferPool buffers = new DefaultByteBufferPool(true, BUFFER_BYTES, -1, BUFFERS_PER_THREAD);
         return plain -> {
             try {
                 InetSocketAddress peer = plain.getPeerAddress(InetSocketAddress.class);
                 SSLEngine engine = engines.newEngine(peer.getHostString(), peer.getPort());
-                next.handleEvent(encrypted.newInstance(plain, engine, buffers, handshakes));
+                var handshake = new Handshake(peer.getAddress());
+                SslConnection connection = encrypted.newInstance(plain, engine, buffers, handshake);
+                connection.getHandshakeSetter().set(same -> handshake.onFinished());
+                plain.setCloseListener(same -> handshake.onClosed());
+                next.handleEvent(connection);
             } catch (ReflectiveOperationException | RuntimeException e) {
                 LOG.warn("An HTTPS connection could not be set up", e);
                 IoUtils.safeClose(plain);
@@ -83,12 +88,40 @@ public final class Https implements AutoCloseable {
         };
     }
 
+    /** Runs the tasks of one connection's handshake, and reports its failure. A check of the port begins none. */
+    private final class Handshake implements Executor {
+
+        private final InetAddress client;
+        private volatile boolean begun;
+        private volatile boolean finished;
+
+        Handshake(InetAddress client) {
+            this.client = client;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            begun = true;
+            handshakes.execute(task);
+        }
+
+        void onFinished() {
+            finished = true;
+        }
+
+        void onClosed() {
+            if (begun && !finished) {
+                Audit.handshake(client);
+            }
+        }
+    }
+
     /** Undertow's public methods make an engine from a fixed context, without Kafka's settings and without reloading. */
-    private static Constructor<? extends StreamConnection> connectionConstructor() {
+    private static Constructor<? extends SslConnection> connectionConstructor() {
         try {
-            Constructor<? extends StreamConnection> constructor = Class.forName(
+            Constructor<? extends SslConnection> constructor = Class.forName(
                             "io.undertow.protocols.ssl.UndertowSslConnection")
-                    .asSubclass(StreamConnection.class)
+                    .asSubclass(SslConnection.class)
                     .getDeclaredConstructor(
                             StreamConnection.class, SSLEngine.class, ByteBufferPool.class, Executor.class);
             constructor.setAccessible(true);

@@ -142,8 +142,9 @@ public final class ClusterUsers implements Users {
         }
         Optional<Collection<AclBinding>> own = aclsOf(principal.toString());
         if (own.isEmpty()) {
-            // Without an authorizer, each user may do everything.
-            return new Account(principal, true, null, clientSettings);
+            // Without an authorizer each user may do everything, unless the broker that took the login has one.
+            boolean unlimited = mayAlterCluster || clientSettings.isEmpty();
+            return new Account(principal, unlimited, unlimited ? null : List.of(), clientSettings);
         }
         List<AclBinding> bindings = new ArrayList<>(own.get());
         aclsOf(PrincipalAcls.ALL_USERS).ifPresent(bindings::addAll);
