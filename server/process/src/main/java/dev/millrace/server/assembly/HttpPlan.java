@@ -56,7 +56,8 @@ record HttpPlan(List<HttpListener> listeners, boolean hasLogins, ConsoleAccess c
         }
         return Optional.of(
                 hasLogins
-                        ? "Passwords and tokens reach " + exposed + " unencrypted: use https, or let only a proxy with TLS reach it (docs/security/http.md)"
+                        ? "Passwords and tokens reach " + exposed
+                                + " unencrypted: use https, or let only a proxy with TLS reach it (docs/security/http.md)"
                         : "Other machines can call " + exposed + " without a login: listen on 127.0.0.1, or set "
                                 + ServerConfig.HTTP_LOGINS_ENABLE + "=true (docs/security/http.md)");
     }
