@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.broker.audit.AuditLog;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.RoleAcls;
 import dev.millrace.server.config.ServerConfig;
@@ -359,7 +360,9 @@ class HttpSecurityTest {
         assertThat(send(client(tls(ALICE)), "GET", SESSION, "").body())
                 .contains("\"user\":\"alice\",\"role\":\"look\",\"login\":\"certificate\"");
         HttpClient expired = client(tls(TestAuthority.TRUSTED.issueExpired("CN=alice")));
+        long refusals = AuditLog.count(AuditLog.Kind.LOGIN);
         assertThatThrownBy(() -> send(expired, "GET", "/metrics", "")).isInstanceOf(IOException.class);
+        await().until(() -> AuditLog.count(AuditLog.Kind.LOGIN) > refusals);
     }
 
     @Test
