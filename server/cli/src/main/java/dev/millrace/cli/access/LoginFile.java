@@ -158,8 +158,16 @@ public final class LoginFile {
         List<HttpLogin> logins = ConnectorDefinition.list(urls).stream()
                 .map(url -> http(url, chosen || Origin.of(url).isOnAHostOf(brokers)))
                 .toList();
-        if (registry.isEmpty() && !logins.isEmpty() && logins.stream().allMatch(HttpLogin::isGiven)) {
-            registry.putAll(logins.get(0).registrySettings(urls.contains("@")));
+        boolean hasOwn = registryUrl().isPresent()
+                ? !registry.isEmpty()
+                : registry.keySet().stream().anyMatch(name -> !name.startsWith(RegistryConfig.CLIENT_PREFIX + "ssl."));
+        if (!hasOwn && !logins.isEmpty() && logins.stream().allMatch(HttpLogin::isGiven)) {
+            boolean hasOwnTls = !registry.isEmpty();
+            logins.get(0).registrySettings(urls.contains("@")).forEach((name, value) -> {
+                if (!hasOwnTls || !name.startsWith(RegistryConfig.CLIENT_PREFIX)) {
+                    registry.put(name, value);
+                }
+            });
         }
         return registry;
     }

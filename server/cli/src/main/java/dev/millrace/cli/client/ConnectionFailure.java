@@ -31,8 +31,8 @@ final class ConnectionFailure {
             return "the TLS handshake with " + address + " has failed (" + reason
                     + "): check ssl.keystore.* in the file of --command-config";
         }
-        if (failure instanceof ProtocolException || reason.contains("HTTP/1.1 header parser")) {
-            return "no answer from " + address + ", which has closed the connection"
+        if (failure instanceof ProtocolException || reason.contains("HTTP/1.1")) {
+            return "no answer from " + address + " in the form of HTTP"
                     + (address.usesTls()
                             ? ": if it requires a client certificate, set ssl.keystore.* in the file of --command-config"
                             : ": if it expects TLS, write https://");

@@ -85,6 +85,15 @@ class LoginFileTest {
     }
 
     @Test
+    void a_trust_store_for_the_registry_leaves_the_login() throws IOException {
+        LoginFile file = LoginFile.read(write(LOGIN + "schema.registry.ssl.truststore.location=other.jks"));
+
+        assertThat(file.registry("https://a.test", true, ""))
+                .containsKeys("schema.registry.ssl.truststore.location", "sasl.jaas.config")
+                .doesNotContainKey("schema.registry.ssl.truststore.type");
+    }
+
+    @Test
     void another_registry_gets_only_its_own_settings() throws IOException {
         assertThat(LoginFile.read(write(LOGIN)).registry("https://other.test", false, "b.test:9092"))
                 .isEmpty();

@@ -6,11 +6,14 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.access.Right;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** {@code millrace cluster rebalance}: spreads the replicas over the brokers. */
 public final class ClusterRebalanceCommand extends ClusterCommand {
@@ -18,6 +21,11 @@ public final class ClusterRebalanceCommand extends ClusterCommand {
     @Override
     public String name() {
         return "cluster rebalance";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
     }
 
     @Override

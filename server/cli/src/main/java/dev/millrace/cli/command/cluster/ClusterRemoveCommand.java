@@ -5,15 +5,23 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.access.Right;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** {@code millrace cluster remove}: takes a stopped node out of a cluster. */
 public final class ClusterRemoveCommand extends ClusterCommand {
     @Override
     public String name() {
         return "cluster remove";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
     }
 
     @Override

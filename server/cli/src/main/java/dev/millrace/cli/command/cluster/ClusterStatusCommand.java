@@ -4,9 +4,12 @@ import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.cluster.StatusReport;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.connect.access.Right;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** {@code millrace cluster status}: shows the state of a cluster. */
 public final class ClusterStatusCommand extends ClusterCommand {
@@ -14,6 +17,11 @@ public final class ClusterStatusCommand extends ClusterCommand {
     @Override
     public String name() {
         return "cluster status";
+    }
+
+    @Override
+    public List<Right> neededRights(Invocation invocation) {
+        return List.of(Right.onCluster(AclOperation.DESCRIBE), Right.onCluster(AclOperation.DESCRIBE_CONFIGS));
     }
 
     @Override
