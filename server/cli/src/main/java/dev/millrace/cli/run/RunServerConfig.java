@@ -88,6 +88,8 @@ final class RunServerConfig {
             settings.put(ServerConfig.PROCESS_ROLES, "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());
             settings.put(ServerConfig.HTTP_LISTENERS, "http://127.0.0.1:0");
+            // The schema registry and the console log in with these too.
+            cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
         }
         return settings;
     }
@@ -95,8 +97,7 @@ final class RunServerConfig {
     /** @param untilDone whether the run ends by itself */
     static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
         Map<String, String> settings = ofProcess(options, data);
-        BrokerAccess cluster = options.cluster();
-        if (cluster == null) {
+        if (options.cluster() == null) {
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
             settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
@@ -111,9 +112,6 @@ final class RunServerConfig {
             if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             }
-        } else {
-
-            cluster.settings().forEach((name, value) -> settings.put(ServerConfig.CONNECT_PREFIX + name, value));
         }
         String providers = providersOf(part.configs().values());
         if (!providers.isEmpty()) {

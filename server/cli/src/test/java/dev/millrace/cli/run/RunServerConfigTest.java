@@ -2,6 +2,7 @@ package dev.millrace.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
@@ -34,6 +35,15 @@ class RunServerConfigTest {
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(options, PipelinePart.of(pipeline, Set.of()), Path.of("/data"), untilDone)
                 .connect();
+    }
+
+    @Test
+    void the_registry_has_the_login_before_the_pipeline_is_known() {
+        BrokerAccess cluster = BrokerAccess.of("b:1").with(Map.of("security.protocol", "SSL"));
+        var options = new RunOptions(Path.of("/p"), Map.of(), cluster, true, null, false, List.of(), Set.of());
+
+        assertThat(RunServerConfig.withoutWorker(options, Path.of("/data")).connect())
+                .containsEntry("security.protocol", "SSL");
     }
 
     @Test
