@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Removes the messages of errors and warnings from answers, since they may quote records. The class of an exception stays. */
 public final class WithoutMessages {
 
-    private static final String HIDDEN = "[hidden, since it may quote records: it needs the role administer, or the"
+    private static final String HIDDEN = "[hidden: the message may quote records, and needs the role administer or the"
             + " right to read a sink's topics]";
 
     /** Only at the places where a stack trace has a class, and only with a package. */

@@ -220,6 +220,19 @@ class SecuredConsoleTest extends BrowserCase {
     }
 
     @Test
+    void keeps_the_rest_of_a_page_when_the_server_lacks_a_right() throws Exception {
+        browser.expectStatus(403);
+        secured.root().send(SecuredServer.UNSEEN, "only for lena");
+        secured.grant(LOOKER, Right.onTopic(READ, SecuredServer.UNSEEN));
+
+        signIn(LOOKER, "#/topics/" + SecuredServer.UNSEEN);
+        browser.awaitText("The server's own user lacks the right describe on topic unseen", "only for lena");
+
+        browser.open("#/nodes/1");
+        browser.awaitText("Leader of", "millrace acls grant worker --operation describe-configs --cluster");
+    }
+
+    @Test
     void lends_no_role_the_records_that_another_user_has_just_read() throws Exception {
         String record = API + "records?partition=0&offset=0&topic=" + CLOSED;
         String search = API + "records/search?topic=" + CLOSED;

@@ -1,10 +1,15 @@
 package dev.millrace.console.browser;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.kafka.common.acl.AclOperation.ALL;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.access.RoleAcls;
+import dev.millrace.server.config.FirstUsers;
 import dev.millrace.testing.TestAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -25,13 +30,19 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
-/** A server with SASL, ACLs and HTTPS. Its own identity is a super user, so any right that it lends to a user shows. */
+/** A server with SASL, ACLs and HTTPS. Its own identity may use all topics and groups, so any right that it lends to a user shows. */
 final class SecuredServer implements AutoCloseable {
 
     static final String ROOT = "root";
+
+    /** The server's own user. It may neither read the brokers' settings nor use the topic {@link #UNSEEN}. */
+    static final String WORKER = "worker";
+
+    static final String UNSEEN = "unseen";
 
     /** The principal of {@link #callWithCertificate}. */
     static final String CERTIFIED = "CN=localhost";
@@ -44,7 +55,7 @@ final class SecuredServer implements AutoCloseable {
     private final Server server;
 
     SecuredServer(Path folder, List<String> users) throws IOException {
-        String passwords = Stream.concat(Stream.of(ROOT), users.stream())
+        String passwords = Stream.concat(Stream.of(ROOT, WORKER), users.stream())
                 .map(user -> " user_" + user + "=\"" + password(user) + "\"")
                 .collect(Collectors.joining());
         Stream<String> settings = Stream.of(
@@ -54,13 +65,32 @@ final class SecuredServer implements AutoCloseable {
                                 "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + PLAIN + passwords + ";",
                                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                                 "super.users=User:" + ROOT,
+                                "first.users.file=" + aclsOfWorker(folder),
                                 "http.listeners=https://127.0.0.1:0",
                                 "http.logins.recheck.ms=100",
                                 "listeners.https.ssl.client.auth=requested"),
                         lines("listeners.https.", certificate.settings()),
-                        lines("connect.", login(ROOT)))
+                        lines("connect.", login(WORKER)))
                 .flatMap(lines -> lines);
         server = new Server(folder, login(ROOT), settings.toArray(String[]::new));
+    }
+
+    private static Path aclsOfWorker(Path folder) throws IOException {
+        List<AclBinding> acls = List.of(
+                acl(WORKER, Right.onCluster(DESCRIBE), ALLOW),
+                acl(WORKER, Right.onTopic(ALL, "*"), ALLOW),
+                acl(WORKER, Right.onGroup(ALL, "*"), ALLOW),
+                acl(WORKER, new Right(ALL, ResourceType.TRANSACTIONAL_ID, "*"), ALLOW),
+                acl(WORKER, Right.onTopic(ALL, UNSEEN), DENY));
+        return Files.writeString(
+                Files.createTempFile(Files.createDirectories(folder).toAbsolutePath(), "acls", ".json"),
+                new FirstUsers(List.of(), acls).toJson());
+    }
+
+    private static AclBinding acl(String user, Right right, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(right.type(), right.name(), PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", right.operation(), permission));
     }
 
     static String password(String user) {
@@ -100,9 +130,7 @@ final class SecuredServer implements AutoCloseable {
     }
 
     void grant(String user, Right right) throws Exception {
-        create(new AclBinding(
-                new ResourcePattern(right.type(), right.name(), PatternType.LITERAL),
-                new AccessControlEntry("User:" + user, "*", right.operation(), AclPermissionType.ALLOW)));
+        create(acl(user, right, ALLOW));
     }
 
     private void create(AclBinding acl) throws Exception {

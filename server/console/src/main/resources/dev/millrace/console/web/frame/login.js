@@ -38,7 +38,8 @@ function putPageAside() {
     // The page is hidden until the login's elements are gone.
     queueMicrotask(() => {
       dialogs.filter(dialog => dialog.isConnected).forEach(dialog => dialog.showModal());
-      if (activeElement instanceof HTMLElement) activeElement.focus({ preventScroll: true });
+      // A second Enter after the password must not confirm an action.
+      if (activeElement instanceof HTMLElement && !activeElement.matches('[type=submit]')) activeElement.focus({ preventScroll: true });
     });
   };
 }
@@ -87,7 +88,7 @@ export function Login() {
         <${TextField} label="User name" name="username" autocomplete="username" autocorrect="off" value=${user} onChange=${setUser} required />
         <${TextField} label="Password" name="password" type="password" autocomplete="current-password" value=${password} onChange=${setPassword} required />
         ${error && html`<${Notice} tone="bad">${error}<//>`}
-        <${Button} type="submit" kind="primary" aria-disabled=${running || waitSeconds > 0 || undefined} data-refused=${waitSeconds ? '' : undefined}>
+        <${Button} type="submit" kind=${waitSeconds ? undefined : 'primary'} aria-disabled=${running || waitSeconds > 0 || undefined}>
           ${running && html`<span class="spinner" />`}${waitSeconds ? `Try again in ${format.duration(waitSeconds * 1000)}` : 'Sign in'}
         <//>
       </form>

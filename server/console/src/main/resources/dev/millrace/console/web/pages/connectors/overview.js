@@ -102,7 +102,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ${failures.map(({ task, cause, trace }) => html`
       <${Notice} key=${task} tone="bad">
         <strong>${labelOf(task, nouns)} has failed:</strong> ${cause}
-        <details><summary>Stack trace</summary><${Code} text=${trace} /></details>
+        ${trace !== cause && html`<details><summary>Stack trace</summary><${Code} text=${trace} /></details>`}
       <//>`)}
     ${warnings.length > 0 && html`
       <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}

@@ -1,4 +1,4 @@
-import { Button, Empty, href, html, Loaded, Status, useState } from '../../ui/index.js';
+import { Button, Empty, href, html, isRefusal, Loaded, Status, useState } from '../../ui/index.js';
 import { useFeed } from './feed.js';
 import { placeOf, RecordDetails, useRecord } from './record-details.js';
 import { RecordTable } from './record-table.js';
@@ -24,7 +24,7 @@ export function LiveRecords({ topic, filter, rows = 20 }) {
   return html`
     <div class="list">
       <div class="row">
-        <${Status} state=${open ? 'Paused' : 'Live'} />
+        ${!isRefusal(poll.error) && html`<${Status} state=${open ? 'Paused' : 'Live'} />`}
         <span class="grow" />
         <${Button} kind="quiet" icon="search" href=${href(['topics', topic], { filter })}>Search and send<//>
       </div>
