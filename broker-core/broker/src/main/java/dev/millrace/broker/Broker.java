@@ -22,6 +22,8 @@ import dev.millrace.broker.network.PeerClient;
 import dev.millrace.broker.network.TlsListeners;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
+import dev.millrace.broker.request.security.AccessStore;
+import dev.millrace.broker.request.security.FirstAccess;
 import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.thread.FatalErrorHandler;
 import dev.millrace.broker.thread.ProcessHalt;

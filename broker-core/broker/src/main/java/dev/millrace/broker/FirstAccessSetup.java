@@ -1,6 +1,8 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.metadata.image.ClientImage;
+import dev.millrace.broker.request.security.AccessStore;
+import dev.millrace.broker.request.security.FirstAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

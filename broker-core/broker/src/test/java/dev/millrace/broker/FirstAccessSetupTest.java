@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.broker.metadata.image.ClientImage;
+import dev.millrace.broker.request.security.AccessStore;
+import dev.millrace.broker.request.security.FirstAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -21,7 +24,6 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -30,9 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FirstAccessSetupTest {
 
-    private static final FirstAccess FIRST = new FirstAccess(
-            List.of(new ScramCredentialUpsertion().setName("ada"), new ScramCredentialUpsertion().setName("bob")),
-            List.of(read("a"), read("b")));
+    private static final FirstAccess FIRST =
+            new FirstAccess(List.of(user("ada"), user("bob")), List.of(read("a"), read("b")));
 
     @TempDir
     Path folder;
@@ -45,7 +46,7 @@ class FirstAccessSetupTest {
         ApiException refusalOfAcls;
 
         @Override
-        public CompletableFuture<Void> addUsers(List<ScramCredentialUpsertion> added) {
+        public CompletableFuture<Void> addUsers(List<FirstAccess.User> added) {
             added.forEach(user -> users.put(user.name(), Map.of("password", "first")));
             return CompletableFuture.completedFuture(null);
         }
@@ -62,6 +63,10 @@ class FirstAccessSetupTest {
         ClientImage image() {
             return new ClientImage(Map.of(), Map.copyOf(users), Set.copyOf(acls));
         }
+    }
+
+    private static FirstAccess.User user(String name) {
+        return new FirstAccess.User(name, ScramMechanism.SCRAM_SHA_512, 4096, "", "");
     }
 
     private static AclBinding read(String topic) {

@@ -1,11 +1,9 @@
 package dev.millrace.broker.request.security;
 
-import dev.millrace.broker.metadata.command.AlterScramCredentials;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.BrokerContext;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Creates the handlers for requests about authentication, authorization and quotas. */
@@ -23,11 +21,6 @@ public final class SecurityApis {
         handlers.addAll(DelegationTokenHandler.handlers());
         handlers.addAll(saslHandlers());
         return handlers;
-    }
-
-    /** Returns the change that stores the keys of a salted password. */
-    public static AlterScramCredentials.Change change(ScramCredentialUpsertion upsertion) {
-        return AlterUserScramCredentialsHandler.change(upsertion);
     }
 
     /** Returns the handlers that every listener needs, because clients learn the versions of SASL from ApiVersions. */
