@@ -18,6 +18,7 @@ class SchemasTest extends BrowserCase {
         RecordsTest.register(subject, SECOND);
         browser.open("#/schemas");
         browser.fill("Search subjects", "schemas/");
+        browser.awaitText("1 subject ·"); // The search moves the row, and a click would miss it.
         browser.click(subject);
         browser.awaitTextIn("[aria-label=Fields]", "optional string", "decimal(9, 2)", HOSTILE);
 
