@@ -11,12 +11,14 @@ import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.DeadLetterTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
@@ -103,6 +105,10 @@ public final class PipelineRights {
             if (part.input() != null) {
                 addInput(part.input());
             }
+            if (part.kind() == Account.Kind.SINK && part.config().containsKey(ConnectorDefinition.DLQ_TOPIC)) {
+                // The sink looks for replayed dead letters at each start.
+                add(part.toString(), Topics.one(ReplayRecords.topic(worker.groupId(), part.connector())), READ);
+            }
         });
     }
 
@@ -123,11 +129,12 @@ public final class PipelineRights {
             rights.note(part + " chooses its topics while it runs: also grant create,write on them");
         }
         topics.forEach(written -> write(part, written));
-        if (config.containsKey(ConnectorDefinition.DLQ_TOPIC)) {
+        if (config.containsKey(ConnectorDefinition.DLQ_TOPIC)
+                && config.getOrDefault("errors.tolerance", "").strip().equalsIgnoreCase("all")) {
             // A record that exceeds its topic's limits becomes a dead letter.
             topics.forEach(written -> add(part, written, DESCRIBE_CONFIGS));
         }
-        String ownOffsets = config.getOrDefault(WorkerConfig.OFFSET_TOPIC, "").strip();
+        String ownOffsets = config.getOrDefault("offsets.storage.topic", "").strip();
         if (!ownOffsets.isEmpty()) {
             addStorage(rights, part, ownOffsets);
         }
