@@ -84,7 +84,7 @@ final class Commands {
                 Task.of("Build", "show or copy data", new PreviewCommand(), new CopyCommand()),
                 Task.of(
                         "Build",
-                        "write, run, check pipelines",
+                        "write and run a pipeline",
                         new InitCommand(),
                         new RunCommand(),
                         new LintCommand(),

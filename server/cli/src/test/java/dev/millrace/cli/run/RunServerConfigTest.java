@@ -54,6 +54,16 @@ class RunServerConfigTest {
     }
 
     @Test
+    void the_assembly_has_the_login_and_the_registry_of_the_cluster() {
+        Map<String, String> login = Map.of("security.protocol", "SSL", "schema.registry.url", "https://a:2");
+        var options = new RunOptions(
+                Path.of("/p"), Map.of(), BrokerAccess.of("a:1").with(login), null, null, false, List.of(), Set.of());
+
+        assertThat(RunServerConfig.withoutWorker(options, Path.of("/data")).connect())
+                .isEqualTo(login);
+    }
+
+    @Test
     void enlarges_batches_only_for_few_partitions() {
         assertThat(worker(true, true, Map.of("orders", new Pipeline.Topic(16, null, Map.of()))))
                 .containsEntry("producer.batch.size", "524288");
