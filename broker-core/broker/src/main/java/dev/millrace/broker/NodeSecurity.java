@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.KafkaPrincipalSerde;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
@@ -33,6 +34,10 @@ final class NodeSecurity {
     private final List<Endpoint> opened = new ArrayList<>();
     private final Map<String, ListenerSettings> secured = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
+
+    /** The prefixes of a secured standalone node's controller listeners, which open when it grows into a cluster. */
+    private final List<String> spare = new ArrayList<>();
+
     private final Listeners listeners;
     private final SecuritySettings checked;
 
@@ -56,7 +61,11 @@ final class NodeSecurity {
         opened.forEach(listener -> used.put(listener.listener(), listener.securityProtocol()));
         for (String name : listeners.ofController()) {
             SecurityProtocol protocol = known.getOrDefault(name, SecurityProtocol.PLAINTEXT);
-            if (cluster == null && protocol != SecurityProtocol.PLAINTEXT) {
+            if (cluster == null
+                    && protocol != SecurityProtocol.PLAINTEXT
+                    && !used.containsValue(SecurityProtocol.PLAINTEXT)) {
+                spare.add(new ListenerName(name).configPrefix());
+            } else if (cluster == null && protocol != SecurityProtocol.PLAINTEXT) {
                 notices.add("Listener " + name + " is " + protocol
                         + ", which secures nothing here: a standalone node does not open its controller listener");
             } else if (cluster != null && name.equals(listeners.ofController().get(0))) {
@@ -146,7 +155,7 @@ final class NodeSecurity {
 
     /** Returns whether a listener reads the setting. */
     boolean isUsed(String name) {
-        return checked.isUsed(name);
+        return checked.isUsed(name) || spare.stream().anyMatch(name::startsWith);
     }
 
     List<String> notices() {

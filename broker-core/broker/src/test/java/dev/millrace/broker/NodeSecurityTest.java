@@ -87,6 +87,15 @@ class NodeSecurityTest {
     }
 
     @Test
+    void a_secured_standalone_node_may_have_the_controller_listener_of_a_later_cluster() {
+        BrokerConfig config = parse(
+                "listeners=SSL://127.0.0.1:1,CONTROLLER://:2;"
+                        + "listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL;listener.name.controller.ssl.client.auth=required");
+
+        assertThat(config.notices()).isEmpty();
+    }
+
+    @Test
     void does_not_count_the_controller_listener_of_a_standalone_node() {
         BrokerConfig config = parse("listeners=PLAINTEXT://127.0.0.1:1,CONTROLLER://:2;"
                 + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL");
