@@ -17,7 +17,12 @@ scrape_configs:
     static_configs:
       - targets: ["127.0.0.1:9404", "127.0.0.1:9405", "127.0.0.1:9406"]
 
-    # With the login of a REST extension:
+    # For secured nodes, run "millrace secure client prometheus" and "millrace users role prometheus look",
+    # and copy ca.pem and prometheus.pem beside this file:
+    # scheme: https
+    # tls_config: {ca_file: ca.pem, cert_file: prometheus.pem, key_file: prometheus.pem}
+
+    # With a password in place of the certificate, or with the login of a REST extension:
     # basic_auth: {username: prometheus, password_file: /etc/prometheus/millrace-password}
 
     # Only Strimzi's dashboards need these labels.
