@@ -34,11 +34,9 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-schema-registry</artifactId>
     </dependency>
-    <!-- For the jobs of a run. -->
     <dependency>
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-avro-serde</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
