@@ -55,6 +55,10 @@ final class PeerCall {
         }
     }
 
+    boolean isDone() {
+        return done;
+    }
+
     void fail(ApiException error) {
         if (!done) {
             abandon();

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerClient implements PeerNetwork, AutoCloseable {
     private static final int CONNECTIONS_PER_POOL_MAX = 32;
+
+    /** The further time for a handshake or login whose call has timed out. It is Kafka's default for a connection's setup. */
+    private static final long SETUP_MS_MAX = 10_000;
 
     private record Destination(String host, int port, ApiKeys key) {}
 
@@ -176,10 +180,22 @@ public final class PeerClient implements PeerNetwork, AutoCloseable {
             TimeoutException error = new TimeoutException(address + " has not answered within " + timeoutMs + " ms.");
             waiting.remove(call);
             call.fail(error);
-            // Idle connections to a silent node are likely dead too.
-            List.copyOf(connections).stream()
-                    .filter(connection -> connection.carries(call) || connection.isIdle())
-                    .forEach(connection -> connection.close(error));
+            if (awaitsSecureSetup(call)) {
+                // A retry would start the same work again, and a busy node might never finish it.
+                loop.schedule(() -> closeIf(each -> each.carries(call), error), SETUP_MS_MAX, TimeUnit.MILLISECONDS);
+            } else {
+                // Idle connections to a silent node are likely dead too.
+                closeIf(each -> each.carries(call) || each.isIdle(), error);
+            }
+        }
+
+        private boolean awaitsSecureSetup(PeerCall call) {
+            return (tls != null || logins != null)
+                    && connections.stream().anyMatch(each -> each.carries(call) && !each.isReady());
+        }
+
+        private void closeIf(Predicate<PeerConnection> chosen, TimeoutException error) {
+            List.copyOf(connections).stream().filter(chosen).forEach(connection -> connection.close(error));
         }
 
         private void dispatch() {

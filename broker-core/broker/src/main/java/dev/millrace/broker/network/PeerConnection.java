@@ -62,6 +62,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return call == null && !closed;
     }
 
+    /** Returns whether the handshake, the versions and the login are complete. */
+    boolean isReady() {
+        return versions != null && (login == null || login.isComplete());
+    }
+
     boolean isClosed() {
         return closed;
     }
@@ -101,12 +106,17 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     void send(PeerCall next) {
         call = next;
-        if (versions == null || (login != null && !login.isComplete())) {
+        if (!isReady()) {
+            return;
+        }
+        if (next.isDone()) {
+            free(); // It has timed out during the setup.
             return;
         }
         AbstractRequest.Builder<?> request = next.request;
+        NodeApiVersions offered = Objects.requireNonNull(versions);
         try {
-            int bytes = write(request.build(versions.latestUsableVersion(
+            int bytes = write(request.build(offered.latestUsableVersion(
                     request.apiKey(), request.oldestAllowedVersion(), request.latestAllowedVersion())));
             if (next.traffic != null) {
                 next.traffic.onRequest(bytes);
@@ -159,9 +169,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             login.onResponse(AbstractResponse.parseResponse(frame.nioBuffer(), header), this);
         } else {
             current.answer(frame, header);
-            call = null;
-            onFree.run();
+            free();
         }
+    }
+
+    private void free() {
+        call = null;
+        onFree.run();
     }
 
     void onLoggedIn() {

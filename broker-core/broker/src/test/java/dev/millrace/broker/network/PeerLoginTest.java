@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -57,6 +58,15 @@ class PeerLoginTest {
     }
 
     private void start(ListenerSettings ofServer, ListenerSettings ofClient) {
+        bind(ofServer, ofClient);
+        serve();
+    }
+
+    private void serve() {
+        server.start(new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures()));
+    }
+
+    private void bind(ListenerSettings ofServer, ListenerSettings ofClient) {
         ConnectionLimits limits = new ConnectionLimits(100, 100, Map.of(), 100, Map.of(), null);
         Endpoint endpoint = new Endpoint("IN", SecurityProtocol.SASL_PLAINTEXT, "127.0.0.1", 0);
         server = new NetworkServer(
@@ -76,7 +86,6 @@ class PeerLoginTest {
                 new ClientQuotas(11, 1),
                 (owner, error) -> fatal.add(error));
         node = new Node(1, "127.0.0.1", server.bind().get(0).port());
-        server.start(new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures()));
         client = server.newClient("node", ofClient);
     }
 
@@ -88,11 +97,15 @@ class PeerLoginTest {
     }
 
     private void call() {
+        callWithin(120_000);
+    }
+
+    private void callWithin(long timeoutMs) {
         CompletableFuture<AbstractResponse> answer = new CompletableFuture<>();
         client.send(
                 node,
                 new ApiVersionsRequest.Builder(),
-                120_000,
+                timeoutMs,
                 ResponseCallback.of(answer::complete, answer::completeExceptionally));
         answer.join();
     }
@@ -125,6 +138,17 @@ class PeerLoginTest {
                 .cause()
                 .isInstanceOf(NetworkException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @Test
+    void completes_a_login_that_takes_longer_than_its_call() {
+        bind(listener("PLAIN", "right", 0), listener("PLAIN", "right", 0));
+        assertThatThrownBy(() -> callWithin(1)).hasCauseInstanceOf(TimeoutException.class);
+
+        serve();
+
+        await().until(() -> counts().succeeded().sum() == 1);
+        call();
     }
 
     @Test
