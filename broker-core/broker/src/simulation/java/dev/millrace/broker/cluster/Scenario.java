@@ -6,6 +6,8 @@ import dev.millrace.broker.cluster.world.Machine;
 import dev.millrace.broker.cluster.world.Route;
 import dev.millrace.broker.cluster.world.Timeline;
 import dev.millrace.broker.cluster.world.World;
+import dev.millrace.broker.log.disk.Disk;
+import dev.millrace.broker.log.disk.DiskFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -195,10 +197,10 @@ enum Scenario {
         void run(World world, Load load) {
             warmUp(world, load);
             Machine machine = world.machine(3);
-            world.await("node 3 has the topic", () -> {
-                load.administrator().createTopic("drafts");
-                return hasDirectory(machine, "drafts");
-            });
+            // Only once: a repeated request could arrive after the deletion.
+            load.administrator().createTopic("drafts");
+            world.await("node 3 has the topic", () -> hasDirectory(machine, "drafts"));
+            flushTopicIds(machine, "drafts");
             machine.failPower();
             world.await("the topic is deleted", () -> {
                 load.administrator().deleteTopic("drafts");
@@ -233,6 +235,23 @@ enum Scenario {
         try {
             return machine.disk().list("").stream()
                     .anyMatch(entry -> entry.name().startsWith(topic));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A power loss may damage a new directory's topic id, and a broker deletes no directory without one. */
+    private static void flushTopicIds(Machine machine, String topic) {
+        Disk disk = machine.disk();
+        try {
+            for (Disk.Entry entry : disk.list("")) {
+                if (entry.name().startsWith(topic)) {
+                    try (DiskFile file = disk.open(entry.name() + "/partition.metadata", false)) {
+                        file.force();
+                    }
+                    disk.syncDirectory(entry.name());
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
