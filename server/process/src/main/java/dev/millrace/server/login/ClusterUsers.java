@@ -137,13 +137,14 @@ public final class ClusterUsers implements Users {
     }
 
     private Account account(KafkaPrincipal principal, boolean mayAlterCluster, Map<String, Object> clientSettings) {
-        if (superUsers.contains(principal.toString())) {
+        // With a principal.builder.class, the broker may know a login under another name. So it has to agree.
+        boolean unlimited = mayAlterCluster || clientSettings.isEmpty();
+        if (unlimited && superUsers.contains(principal.toString())) {
             return new Account(principal, true, null, clientSettings);
         }
         Optional<Collection<AclBinding>> own = aclsOf(principal.toString());
         if (own.isEmpty()) {
             // Without an authorizer each user may do everything, unless the broker that took the login has one.
-            boolean unlimited = mayAlterCluster || clientSettings.isEmpty();
             return new Account(principal, unlimited, unlimited ? null : List.of(), clientSettings);
         }
         List<AclBinding> bindings = new ArrayList<>(own.get());

@@ -50,7 +50,9 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.AuthenticationContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -532,6 +534,36 @@ class HttpSecurityTest {
     void logins_without_a_means_to_log_in_stop_the_start() {
         assertThatThrownBy(() -> withoutBroker(server.bootstrapServers(), Map.of()))
                 .hasMessageContaining("no user could log in");
+    }
+
+    /** Gives each login a name that is no super user's. */
+    public static final class Guests extends DefaultKafkaPrincipalBuilder {
+        public Guests() {
+            super(null, null);
+        }
+
+        @Override
+        public KafkaPrincipal build(AuthenticationContext context) {
+            return new KafkaPrincipal("User", "guest-" + super.build(context).getName());
+        }
+    }
+
+    @Test
+    void a_super_users_name_gives_no_role_if_the_broker_maps_the_login_to_another() throws Exception {
+        Map<String, String> settings = ServerConfig.parseOverrides(List.of(
+                "process.roles=broker,controller",
+                "listeners=SASL_PLAINTEXT://127.0.0.1:0",
+                "log.dirs=" + folder.resolve("guests"),
+                "sasl.enabled.mechanisms=PLAIN",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + PLAIN + "user_root=pw;",
+                "principal.builder.class=" + Guests.class.getName(),
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "super.users=User:root",
+                "http.listeners=http://127.0.0.1:0"));
+        try (MillraceServer mapping = MillraceServer.start(ServerConfig.of(settings, Map.of()))) {
+            assertThat(status(mapping.httpAddress().orElseThrow() + "/metrics", as("root")))
+                    .isEqualTo(403);
+        }
     }
 
     @Test
