@@ -35,7 +35,7 @@ export function Account() {
       <span class="avatar" aria-hidden="true">${[...user.replace(/^CN=/, '')][0]}</span>
       <div class="grow">
         <p class="truncate" title=${user}><strong>${user}</strong></p>
-        <p class="muted small" title=${POWERS[role]}>Role: ${role}</p>
+        <p class="muted small" title="Your role. ${POWERS[role]}">${role}</p>
       </div>
       ${exit && html`<${Button} kind="quiet" icon=${exit.icon} label=${exit.text} onClick=${exit.onClick} />`}
     </section>`;
