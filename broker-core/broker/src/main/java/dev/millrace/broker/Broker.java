@@ -146,6 +146,7 @@ public final class Broker implements AutoCloseable {
         BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config)
                 ? BrokerConfig.parseForCluster(config.configured())
                 : config;
+        effective.requireProtection();
         effective.notices().forEach(LOG::warn);
         effective.security().exposure().ifPresent(LOG::warn);
         return new Broker(effective, ProcessHalt.ofThisProcess());

@@ -201,6 +201,14 @@ public final class BrokerConfig {
         return security.secured().values().stream().anyMatch(listener -> SecuritySettings.usesTls(listener.protocol()));
     }
 
+    /**
+     * Refuses a setting that asks for a protection which the node lacks. Parsing does not: the process may use the same
+     * {@code ssl.*} for HTTPS, and removes them before the start.
+     */
+    void requireProtection() {
+        security.requireProtection(configured(), hasAuthorizer());
+    }
+
     boolean hasAuthorizer() {
         return hasAuthorizer(settings);
     }

@@ -1,6 +1,7 @@
 package dev.millrace.broker;
 
 import dev.millrace.broker.config.ClusterSettings;
+import dev.millrace.broker.config.RequestedProtection;
 import dev.millrace.broker.config.SecuritySettings;
 import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.network.ListenerSettings;
@@ -32,6 +33,7 @@ final class NodeSecurity {
     private static final String PROTOCOL_MAP = "listener.security.protocol.map";
 
     private final List<Endpoint> opened = new ArrayList<>();
+    private final Map<String, SecurityProtocol> used = new LinkedHashMap<>();
     private final Map<String, ListenerSettings> secured = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
 
@@ -57,7 +59,6 @@ final class NodeSecurity {
             opened.addAll(ofController.bound());
         }
         Map<String, SecurityProtocol> known = Listeners.protocols(settings, listeners.ofController());
-        Map<String, SecurityProtocol> used = new LinkedHashMap<>();
         opened.forEach(listener -> used.put(listener.listener(), listener.securityProtocol()));
         for (String name : listeners.ofController()) {
             SecurityProtocol protocol = known.getOrDefault(name, SecurityProtocol.PLAINTEXT);
@@ -164,6 +165,12 @@ final class NodeSecurity {
 
     boolean hasLogins() {
         return opened.stream().anyMatch(listener -> checked.requiresLogin(listener.listener()));
+    }
+
+    /** @throws ConfigException naming a setting that asks for a protection which the node lacks */
+    void requireProtection(Map<String, String> configured, boolean hasAuthorizer) {
+        boolean usesLogins = used.keySet().stream().anyMatch(checked::requiresLogin);
+        new RequestedProtection(used.values(), usesLogins, hasAuthorizer).check(configured);
     }
 
     /** Returns a warning if other machines can connect without a login. Resolves host names. */

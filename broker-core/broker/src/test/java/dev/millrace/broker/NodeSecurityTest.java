@@ -36,13 +36,20 @@ class NodeSecurityTest {
                         + " | Unknown setting listener.name.ssl.client.auth. Did you mean listener.name.ssl.ssl.client.auth?",
                 "listeners=SSL://:1;principal.builder.class=a.B;ssl.client.aut=required | Unknown setting ssl.client.aut. Did you",
                 "listeners=SASL_SSL://:1;delegation.token.secret.key=k | delegation.token.secret.key is set, but",
+                "ssl.client.auth=required | ssl.client.auth is set, but no listener has TLS",
+                "listener.name.other.ssl.client.auth=required | listener.name.other.ssl.client.auth is set, but no",
+                "listeners=SASL_PLAINTEXT://:1;ssl.keystore.location=k | ssl.keystore.location is set, but no listener has TLS",
+                "sasl.enabled.mechanisms=PLAIN | sasl.enabled.mechanisms is set, but no listener asks for a login",
+                "listeners=SSL://:1;listener.name.ssl.plain.sasl.jaas.config=j | listener.name.ssl.plain.sasl.jaas.config is set",
+                "super.users=User:admin | super.users is set, but every client may do everything",
+                "allow.everyone.if.no.acl.found=false | allow.everyone.if.no.acl.found is set, but every client",
                 BROKER
                         + "listeners=SSL://:1;inter.broker.listener.name=SSL | listener.security.protocol.map has no CONTROLLER",
                 BROKER + "inter.broker.listener.name=PLAINTEXT;security.inter.broker.protocol=SSL"
                         + " | security.inter.broker.protocol=SSL: brokers connect to the listener PLAINTEXT, which is PLAINTEXT",
             })
     void refuses_a_setting_that_it_would_not_enforce(String settings, String message) {
-        assertThatThrownBy(() -> parse(settings))
+        assertThatThrownBy(() -> Broker.start(parse(settings)).close())
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith(message);
     }
@@ -50,17 +57,22 @@ class NodeSecurityTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "ssl.client.auth",
-                "listener.name.other.ssl.client.auth",
-                "sasl.enabled.mechanisms",
-                "super.users",
-                "delegation.token.secret.key"
+                "ssl.client.auth=none",
+                "ssl.enabled.protocols=TLSv1.3",
+                "sasl.enabled.mechanisms=GSSAPI",
+                "sasl.enabled.mechanisms=PLAIN;listeners=SSL://:1;ssl.client.auth=required;ssl.truststore.location=t",
+                "allow.everyone.if.no.acl.found=true",
+                "delegation.token.secret.key=k"
             })
-    void only_reports_a_setting_that_Kafka_ignores_beside_plaintext_listeners(String name) {
-        assertThat(parse(name + "=required").notices())
+    void only_reports_an_unused_setting_that_leaves_nothing_open(String settings) {
+        BrokerConfig config = parse(settings);
+
+        config.requireProtection();
+
+        assertThat(config.notices())
                 .singleElement()
                 .asString()
-                .startsWith("Setting " + name + " has no effect");
+                .startsWith("Setting " + settings.substring(0, settings.indexOf('=')) + " has no effect");
     }
 
     @ParameterizedTest

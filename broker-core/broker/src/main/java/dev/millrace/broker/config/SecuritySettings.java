@@ -1,34 +1,20 @@
 package dev.millrace.broker.config;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which of Kafka's security settings a node enforces. A setting that Apache Kafka would enforce with the same
- * listeners, and this node would not, stops the start. One that Kafka ignores too, such as a key store beside plaintext
- * listeners, only gets a notice.
- */
+/** Decides which of Kafka's security settings a node's listeners read, and refuses misspelt ones beside a secured listener. */
 public final class SecuritySettings {
 
-    private static final String LISTENER_PREFIX = "listener.name.";
+    static final String LISTENER_PREFIX = "listener.name.";
     private static final String CLIENT_AUTH = "ssl.client.auth";
     private static final String PRINCIPAL_BUILDER = "principal.builder.class";
     private static final String DEFAULT_PRINCIPAL_BUILDER =
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
-
-    /** @param applies whether Kafka would act on the value with these listeners */
-    private record Unenforced(String name, BiPredicate<String, SecuritySettings> applies, String reason) {}
-
-    private static final List<Unenforced> UNENFORCED = List.of(new Unenforced(
-            "delegation.token.secret.key",
-            (value, node) -> node.listeners.values().stream().anyMatch(SecuritySettings::usesSasl),
-            "this node neither issues nor accepts delegation tokens; remove the setting, or keep Apache Kafka"));
 
     private final Settings settings;
     private final Map<String, SecurityProtocol> listeners;
@@ -43,7 +29,6 @@ public final class SecuritySettings {
     public SecuritySettings(Settings settings, Map<String, SecurityProtocol> listeners, Set<String> known) {
         this.settings = settings;
         this.listeners = listeners;
-        settings.configured().forEach(this::requireEnforced);
         if (listeners.values().stream().anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT)) {
             settings.configured().forEach((name, value) -> requireUnderstood(name, value, known));
         }
@@ -60,14 +45,6 @@ public final class SecuritySettings {
     /** Returns the beginning of the settings that apply to one listener only. */
     public static String prefixOf(String listener) {
         return LISTENER_PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
-    }
-
-    private void requireEnforced(String name, String value) {
-        for (Unenforced row : UNENFORCED) {
-            if (row.name().equals(name) && !value.isEmpty() && row.applies().test(value, this)) {
-                throw new ConfigException(name + " is set, but " + row.reason());
-            }
-        }
     }
 
     /** Kafka skips a listener's setting with a misspelt name, and the listener runs with the weaker default. */

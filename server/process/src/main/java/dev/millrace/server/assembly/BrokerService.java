@@ -39,7 +39,7 @@ class BrokerService {
         }
     }
 
-    /** Leaves out the settings that only HTTPS reads, or the broker would report that they have no effect. */
+    /** Leaves out the settings that only HTTPS reads, or the broker would refuse them. */
     private BrokerConfig config() {
         Map<String, String> own = settings.broker();
         BrokerConfig config = BrokerConfig.parse(own);
