@@ -204,18 +204,7 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
     }
 
     private static ConfigValue brokerValue(ConfigKey key, BrokerConfigLayers layers, boolean onlySet) {
-        List<Synonym> synonyms = new ArrayList<>();
-        for (BrokerConfigLayers.Layer layer : layers.inOrder()) {
-            String value = layer.configs().get(key.name());
-            if (value != null) {
-                synonyms.add(new Synonym(key.name(), value, layer.source()));
-            }
-        }
-        if (key.defaultValue() != null && !onlySet) {
-            synonyms.add(new Synonym(key.name(), key.defaultValue(), Source.DEFAULT_CONFIG));
-        } else if (!synonyms.isEmpty() && !onlySet) {
-            synonyms.addAll(otherUnits(key));
-        }
+        List<Synonym> synonyms = synonyms(key, layers, onlySet);
         if (synonyms.isEmpty()) {
             return new ConfigValue(key.name(), null, Source.DEFAULT_CONFIG, synonyms);
         }
@@ -228,20 +217,42 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
                 synonyms);
     }
 
-    /** Returns the defaults of the same config in other units: log.retention.hours for log.retention.ms. */
-    private static List<Synonym> otherUnits(ConfigKey key) {
-        List<Synonym> defaults = new ArrayList<>();
-        for (ConfigKey topic : KnownConfigs.topic().values()) {
-            if (!topic.synonyms().isEmpty() && topic.synonyms().get(0).equals(key.name())) {
-                for (String other : topic.synonyms()) {
-                    ConfigKey known = KnownConfigs.broker().get(other);
-                    if (known != null && known.defaultValue() != null) {
-                        defaults.add(new Synonym(other, known.defaultValue(), Source.DEFAULT_CONFIG));
-                    }
+    /** Returns the config's effective value and then the values that it hides; empty if it has none of its own. */
+    private static List<Synonym> synonyms(ConfigKey key, BrokerConfigLayers layers, boolean onlySet) {
+        List<String> names = withFallbacks(key.name());
+        List<Synonym> synonyms = new ArrayList<>();
+        for (BrokerConfigLayers.Layer layer : layers.inOrder()) {
+            for (String name : names) {
+                String value = layer.configs().get(name);
+                if (value != null) {
+                    synonyms.add(new Synonym(name, value, layer.source()));
                 }
             }
         }
-        return defaults;
+        for (String name : names) {
+            ConfigKey known =
+                    name.equals(key.name()) ? key : KnownConfigs.broker().get(name);
+            if (!onlySet && known != null && known.defaultValue() != null) {
+                synonyms.add(new Synonym(name, known.defaultValue(), Source.DEFAULT_CONFIG));
+            }
+        }
+        return synonyms.stream()
+                .dropWhile(synonym -> !synonym.name().equals(key.name()))
+                .toList();
+    }
+
+    /** Adds the name without a listener's prefix, or the names in other units: log.retention.hours for log.retention.ms. */
+    private static List<String> withFallbacks(String name) {
+        Matcher prefixed = OF_LISTENER.matcher(name);
+        if (prefixed.matches()) {
+            return List.of(name, prefixed.group(1));
+        }
+        for (ConfigKey topic : KnownConfigs.topic().values()) {
+            if (topic.synonyms().indexOf(name) == 0) {
+                return topic.synonyms();
+            }
+        }
+        return List.of(name);
     }
 
     private List<Described> group(String name, ClusterImage image) {

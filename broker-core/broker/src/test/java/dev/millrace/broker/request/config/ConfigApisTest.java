@@ -28,6 +28,19 @@ class ConfigApisTest {
     class Describe_configs {
 
         private DescribeConfigsResult describe(ConfigResource.Type type, String name, List<String> keys) {
+            return describe(broker, type, name, keys);
+        }
+
+        private List<String> synonyms(String key, Map<String, String> settings) {
+            DescribeConfigsResult result =
+                    describe(new TestBroker(settings), ConfigResource.Type.BROKER, "1", List.of(key));
+            return result.configs().get(0).synonyms().stream()
+                    .map(synonym -> synonym.name() + "=" + synonym.value())
+                    .toList();
+        }
+
+        private DescribeConfigsResult describe(
+                TestBroker node, ConfigResource.Type type, String name, List<String> keys) {
             DescribeConfigsRequestData request = new DescribeConfigsRequestData()
                     .setIncludeSynonyms(true)
                     .setIncludeDocumentation(true)
@@ -35,7 +48,7 @@ class ConfigApisTest {
                             .setResourceType(type.id())
                             .setResourceName(name)
                             .setConfigurationKeys(keys)));
-            return broker.send(request, DescribeConfigsResponse.class)
+            return node.send(request, DescribeConfigsResponse.class)
                     .data()
                     .results()
                     .get(0);
@@ -111,6 +124,28 @@ class ConfigApisTest {
                         assertThat(config.readOnly()).isFalse();
                         assertThat(config.configSource()).isEqualTo((byte) 4);
                     });
+        }
+
+        @Test
+        void lists_the_general_setting_behind_that_of_a_listener() {
+            String key = "listener.name.outside.ssl.keystore.type";
+
+            assertThat(synonyms(key, Map.of(key, "PEM", "ssl.keystore.type", "PKCS12")))
+                    .containsExactly(key + "=PEM", "ssl.keystore.type=PKCS12", "ssl.keystore.type=JKS");
+        }
+
+        @Test
+        void hides_the_general_password_behind_that_of_a_listener() {
+            String key = "listener.name.outside.ssl.key.password";
+
+            assertThat(synonyms(key, Map.of(key, "own", "ssl.key.password", "general")))
+                    .containsExactly(key + "=null", "ssl.key.password=null");
+        }
+
+        @Test
+        void lists_a_value_that_is_set_in_another_unit() {
+            assertThat(synonyms("log.retention.ms", Map.of("log.retention.ms", "7", "log.retention.hours", "2")))
+                    .containsExactly("log.retention.ms=7", "log.retention.hours=2", "log.retention.hours=168");
         }
 
         @Test
