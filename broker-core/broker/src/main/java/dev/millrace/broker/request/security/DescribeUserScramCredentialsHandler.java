@@ -24,6 +24,11 @@ import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 final class DescribeUserScramCredentialsHandler
         implements ApiHandler<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponseData> {
 
+    // Apache Kafka's words, which its tests compare.
+    private static final String UNKNOWN_USER = "Attempt to describe a user credential that does not exist: ";
+    private static final String DUPLICATE_USER =
+            "Cannot describe SCRAM credentials for the same user twice in a single request: ";
+
     private final BrokerContext context;
 
     DescribeUserScramCredentialsHandler(BrokerContext context) {
@@ -61,11 +66,9 @@ final class DescribeUserScramCredentialsHandler
                     new DescribeUserScramCredentialsResult().setUser(user).setErrorMessage("");
             Map<String, String> credentials = known.get(user);
             if (counts.getOrDefault(user, 1) > 1) {
-                result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
-                        .setErrorMessage("User " + user + " appears more than once.");
+                result.setErrorCode(Errors.DUPLICATE_RESOURCE.code()).setErrorMessage(DUPLICATE_USER + user);
             } else if (credentials == null) {
-                result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
-                        .setErrorMessage("User " + user + " has no SCRAM credentials.");
+                result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code()).setErrorMessage(UNKNOWN_USER + user);
             } else {
                 credentials.forEach((mechanism, text) -> result.credentialInfos()
                         .add(new CredentialInfo()
