@@ -80,7 +80,7 @@ static rd_kafka_resp_err_t create_topic(const char *topic, int partitions) {
     char error[256];
     rd_kafka_t *admin = client(RD_KAFKA_PRODUCER, none);
     rd_kafka_queue_t *queue = rd_kafka_queue_new(admin);
-    rd_kafka_NewTopic_t *fresh = rd_kafka_NewTopic_new(topic, partitions, 1, error, sizeof error);
+    rd_kafka_NewTopic_t *fresh = rd_kafka_NewTopic_new(topic, partitions, -1 /* default replicas */, error, sizeof error);
     rd_kafka_NewTopic_set_config(fresh, "retention.ms", "12345678");
     rd_kafka_CreateTopics(admin, &fresh, 1, NULL, queue);
     rd_kafka_event_t *event;

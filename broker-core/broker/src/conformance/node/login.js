@@ -34,7 +34,7 @@ export function forKafkajs(file = process.env.CLIENT_CONFIG) {
   const { bootstrap, tls, sasl } = read(file)
   const oauthBearerProvider = async () => ({ value: sasl?.token })
   return {
-    brokers: [bootstrap],
+    brokers: bootstrap.split(','),
     ssl: tls,
     sasl: sasl && { ...sasl, mechanism: sasl.mechanism.toLowerCase(), oauthBearerProvider },
     // With the default of ten seconds, a short session is renewed for each request. Brokers allow that once a second.
@@ -45,5 +45,5 @@ export function forKafkajs(file = process.env.CLIENT_CONFIG) {
 /** @param {string | undefined} file */
 export function forPlatformatic(file = process.env.CLIENT_CONFIG) {
   const { bootstrap, tls, sasl } = read(file)
-  return { bootstrapBrokers: [bootstrap], ...(tls && { tls }), ...(sasl && { sasl }) }
+  return { bootstrapBrokers: bootstrap.split(','), ...(tls && { tls }), ...(sasl && { sasl }) }
 }

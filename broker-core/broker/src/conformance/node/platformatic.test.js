@@ -16,7 +16,7 @@ after(() => admin.close())
 
 async function fresh(partitions = 3) {
   const topic = `platformatic-${run}-${topics++}`
-  const [created] = await admin.createTopics({ topics: [topic], partitions, replicas: 1 })
+  const [created] = await admin.createTopics({ topics: [topic], partitions, replicas: -1 })
   assert.equal(created.partitions, partitions)
   return topic
 }
