@@ -3,6 +3,7 @@ package dev.millrace.kafkatests;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.metadata.image.ClusterFeatures;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.File;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,14 +53,20 @@ final class StandInNode {
         if (shared.brokerConfig().processRoles().contains(ProcessRole.ControllerRole)) {
             BootstrapMetadata first = bootstrap.join();
             new BootstrapDirectory(shared.brokerConfig().metadataLogDir()).writeBinaryFile(first);
-            // A standalone node always begins with the highest levels.
-            asCluster = hasOlderFeatures(first);
+            // A standalone node always begins with the highest levels, and opens no controller listener.
+            asCluster = hasOlderFeatures(first) || hasOtherBrokers(shared);
         }
         Broker broker = Broker.start(settings.parse(asCluster));
         FaultHandler faults = shared.faultHandlerFactory().build("Millrace", true, () -> {});
         broker.failure().thenAccept(faults::handleFault);
         internals = new NodeInternals(broker);
         running = true;
+    }
+
+    /** The settings of a combined node don't show them, but KafkaClusterTestKit has their directories beside its own. */
+    private static boolean hasOtherBrokers(SharedServer shared) {
+        File cluster = new File(shared.brokerConfig().metadataLogDir()).getParentFile();
+        return cluster.list((parent, name) -> name.startsWith("broker_")).length > 0;
     }
 
     private static boolean hasOlderFeatures(BootstrapMetadata first) {
