@@ -1,5 +1,6 @@
 package dev.millrace.kafkatests;
 
+import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
@@ -101,21 +102,28 @@ final class NodeSettings {
         return ports.get(ListenerName.normalised(listener).value());
     }
 
-    /** Drops the names that are no broker settings, which Kafka ignores and Millrace rejects. */
-    BrokerConfig parse(boolean asCluster) {
+    /** Starts the node without the settings that Kafka ignores and Millrace rejects. */
+    Broker start(boolean asCluster) {
         while (true) {
             try {
-                return asCluster ? NodeInternals.parseForCluster(settings) : BrokerConfig.parse(settings);
+                return Broker.start(asCluster ? NodeInternals.parseForCluster(settings) : BrokerConfig.parse(settings));
             } catch (ConfigException e) {
-                String unknown = settings.keySet().stream()
-                        .filter(key -> e.getMessage().startsWith("Unknown setting " + key + ". ")
-                                || e.getMessage().startsWith("Unknown setting " + key + ":"))
-                        .filter(key -> !KafkaConfig.configDef().names().contains(key))
+                String ignored = settings.keySet().stream()
+                        .filter(key -> isUnknown(key, e.getMessage()) || protectsNothing(key, e.getMessage()))
                         .findFirst()
                         .orElseThrow(() -> e);
-                System.err.println("The harness drops the setting " + unknown);
-                settings.remove(unknown);
+                System.err.println("The harness drops the setting " + ignored);
+                settings.remove(ignored);
             }
         }
+    }
+
+    private static boolean isUnknown(String key, String error) {
+        return (error.startsWith("Unknown setting " + key + ". ") || error.startsWith("Unknown setting " + key + ":"))
+                && !KafkaConfig.configDef().names().contains(key);
+    }
+
+    private static boolean protectsNothing(String key, String error) {
+        return error.startsWith(key + " is set, but no listener") || error.startsWith(key + " is set, but every client");
     }
 }

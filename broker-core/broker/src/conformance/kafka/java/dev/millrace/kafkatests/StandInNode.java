@@ -56,7 +56,7 @@ final class StandInNode {
             // A standalone node always begins with the highest levels, and opens no controller listener.
             asCluster = hasOlderFeatures(first) || hasOtherBrokers(shared);
         }
-        Broker broker = Broker.start(settings.parse(asCluster));
+        Broker broker = settings.start(asCluster);
         FaultHandler faults = shared.faultHandlerFactory().build("Millrace", true, () -> {});
         broker.failure().thenAccept(faults::handleFault);
         internals = new NodeInternals(broker);
