@@ -1,5 +1,7 @@
 package dev.millrace.cli.users;
 
+import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.RoleAcls;
 import dev.millrace.console.cluster.ClusterClient;
 import dev.millrace.console.cluster.ClusterException;
 import dev.millrace.server.UserError;
@@ -113,6 +115,18 @@ public final class ClusterAccounts {
 
     private void alter(String action, UserScramCredentialAlteration change) {
         get(action, client.admin().alterUserScramCredentials(List.of(change)).all());
+    }
+
+    /** Gives a role to a user whose password has just been set. */
+    public void grantFirstRole(KafkaPrincipal user, HttpRole role) {
+        try {
+            create(List.of(RoleAcls.granting(role, user)));
+        } catch (ClusterException e) {
+            throw new UserError(
+                    "user " + user.getName() + " is added, but may lack the role (" + e.getMessage()
+                            + "): run 'millrace users role'",
+                    e);
+        }
     }
 
     public void create(Collection<AclBinding> acls) {

@@ -55,16 +55,16 @@ final class ConsoleService implements AutoCloseable {
      * @param privateRegistry whether that address serves this process alone
      */
     void serve(Set<Object> restApi, @Nullable String registryUrl, boolean privateRegistry) {
-        Supplier<ConsoleContext> console = () -> open(registryUrl, privateRegistry);
         if (access != ConsoleAccess.OFF) {
             lastHour.start();
             if (connect.isHere()) {
-                connect.unstarted().onPeerCall(request -> PeerAnswers.answer(console.get(), request));
+                connect.unstarted()
+                        .onPeerCall(request -> PeerAnswers.answer(open(registryUrl, privateRegistry), request));
             }
         }
         routes.serve(
                 () -> {
-                    Set<Object> resources = new HashSet<>(ConsoleResources.of(console.get()));
+                    Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl, privateRegistry)));
                     resources.add(RecordedLastHour.resource(lastHour));
                     for (Object resource : restApi) {
                         if (resource instanceof ExtensionComponents) {
@@ -74,7 +74,7 @@ final class ConsoleService implements AutoCloseable {
                     }
                     return resources;
                 },
-                () -> console.get().preload());
+                () -> open(registryUrl, privateRegistry).preload());
     }
 
     private synchronized ConsoleContext open(@Nullable String registryUrl, boolean privateRegistry) {

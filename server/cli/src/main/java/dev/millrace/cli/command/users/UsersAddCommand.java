@@ -11,8 +11,6 @@ import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.users.ClusterAccounts;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;
-import dev.millrace.connect.access.RoleAcls;
-import dev.millrace.console.cluster.ClusterException;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,15 +66,7 @@ public final class UsersAddCommand extends AccountsCommand {
                     + " already: see 'millrace acls --user " + name + "'");
         }
         Optional<Path> file = NewPassword.set(invocation, accounts, user, List.of(mechanism));
-        try {
-            accounts.create(
-                    role.map(one -> RoleAcls.granting(one, user)).stream().toList());
-        } catch (ClusterException e) {
-            throw new UserError(
-                    "user " + name + " is added, but may lack the role (" + e.getMessage()
-                            + "): run 'millrace users role'",
-                    e);
-        }
+        role.ifPresent(first -> accounts.grantFirstRole(user, first));
         return new Result(
                 new UserChange(
                         name,
