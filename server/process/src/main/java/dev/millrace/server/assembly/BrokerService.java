@@ -41,11 +41,11 @@ class BrokerService {
 
     /** Leaves out the settings that only HTTPS reads, or the broker would refuse them. */
     private BrokerConfig config() {
-        Map<String, String> own = settings.broker();
-        BrokerConfig config = BrokerConfig.parse(own);
+        BrokerConfig config = settings.brokerConfig();
         if (config.usesTls() || !HttpPlan.of(settings).hasHttps()) {
             return config;
         }
+        Map<String, String> own = settings.broker();
         own.keySet().removeIf(name -> HttpsSettings.reads(settings, name));
         return BrokerConfig.parse(own);
     }

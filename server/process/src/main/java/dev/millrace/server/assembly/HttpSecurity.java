@@ -3,7 +3,6 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.broker.Broker;
-import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.HttpsSettings;
@@ -69,8 +68,7 @@ final class HttpSecurity implements AutoCloseable {
 
     /** The file of a Kafka node has no say about HTTP, so such a node starts, with its routes closed. */
     private void checkThatUsersCanLogIn() {
-        if (!saslListeners(() -> BrokerConfig.parse(settings.broker()).endpoints())
-                .isEmpty()) {
+        if (!saslListeners(() -> settings.brokerConfig().endpoints()).isEmpty()) {
             return;
         }
         String remedy = (settings.has(Role.BROKER)

@@ -1,5 +1,6 @@
 package dev.millrace.server.config;
 
+import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
@@ -176,6 +177,7 @@ public final class ServerConfig {
     private static final Map<String, String> WITHOUT_FILE = Map.of("group.initial.rebalance.delay.ms", "0");
 
     private final SmallRyeConfig source;
+    private @Nullable BrokerConfig brokerConfig;
     private final Set<Role> roles;
 
     private ServerConfig(SmallRyeConfig source) {
@@ -282,6 +284,14 @@ public final class ServerConfig {
     /** Returns whether the process has a broker or a controller. */
     public boolean hasNode() {
         return has(Role.BROKER) || has(Role.CONTROLLER);
+    }
+
+    /** Returns the broker's settings, parsed at the first call: several parts of a start need them. */
+    public synchronized BrokerConfig brokerConfig() {
+        if (brokerConfig == null) {
+            brokerConfig = BrokerConfig.parse(broker());
+        }
+        return brokerConfig;
     }
 
     /** Returns the settings of the broker: all that belong to no other part. */
