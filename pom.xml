@@ -63,6 +63,10 @@
     <!-- The client of a major release works with servers of that release and the next. -->
     <elasticsearch-java.version>8.19.12</elasticsearch-java.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <parquet-floor.version>2.3</parquet-floor.version>
+    <!-- The version that kafka-clients brings. -->
+    <zstd.version>1.5.6-10</zstd.version>
     <commons-text.version>1.14.0</commons-text.version>
     <jsoup.version>1.24.1</jsoup.version>
     <java-websocket.version>1.6.0</java-websocket.version>
@@ -80,6 +84,7 @@
     <byte-buddy.version>1.18.3</byte-buddy.version>
     <archunit.version>1.4.2</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <duckdb.version>1.5.6.0</duckdb.version>
     <awaitility.version>4.3.0</awaitility.version>
     <!-- The server of the tests. -->
     <elasticsearch.version>8.19.21</elasticsearch.version>
@@ -186,12 +191,22 @@
       </dependency>
       <dependency>
         <groupId>dev.millrace</groupId>
+        <artifactId>millrace-connector-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
         <artifactId>millrace-connector-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.millrace</groupId>
         <artifactId>millrace-connector-social</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-connector-storage</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -560,6 +575,9 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${surefire.argLine}</argLine>
+            <environmentVariables>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <excludedGroups>${excludedGroups}</excludedGroups>
             <includes>
               <include>**/*IT.java</include>
@@ -625,6 +643,9 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${surefire.argLine}</argLine>
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <excludedGroups>${excludedGroups}</excludedGroups>
           <includes>
             <include>**/*Test.java</include>

@@ -21,6 +21,7 @@
     <module>jdbc</module>
     <module>round-trip</module>
     <module>social</module>
+    <module>storage</module>
     <module>transforms</module>
     <module>values</module>
   </modules>

@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
       <artifactId>millrace-connector-values</artifactId>
     </dependency>
     <dependency>
@@ -71,6 +75,7 @@
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                   </excludes>
                   <includes>
+                    <include>dev.millrace:millrace-connector-storage</include>
                     <include>dev.millrace:millrace-connector-values</include>
                   </includes>
                 </bannedDependencies>

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.ConfigKey;
 
@@ -39,6 +40,16 @@ public final class SettingsTable {
                                 + " mvn test -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -D%s",
                         page, test.getNestHost().getSimpleName(), REWRITE_PROPERTY)
                 .isEqualToNormalizingNewlines(withTable(page, definition));
+    }
+
+    /** Returns the settings of some definitions without those that another page lists. */
+    public static ConfigDef without(ConfigDef elsewhere, ConfigDef... definitions) {
+        ConfigDef own = new ConfigDef();
+        Stream.of(definitions)
+                .flatMap(definition -> definition.configKeys().values().stream())
+                .filter(key -> !elsewhere.names().contains(key.name))
+                .forEach(own::define);
+        return own;
     }
 
     static void rewrite(Path page, ConfigDef definition) throws IOException {

@@ -1,28 +1,17 @@
 package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.sink.CsvSinkConfig;
+import dev.millrace.connector.csv.sink.CsvSinkFormat;
 import dev.millrace.connector.csv.sink.CsvSinkTask;
-import dev.millrace.connector.csv.sink.StoredOffsets;
-import dev.millrace.connector.values.SettingException;
-import java.util.Collections;
-import java.util.List;
+import dev.millrace.connector.storage.sink.FileSinkConnector;
+import dev.millrace.connector.storage.sink.SinkFormat;
+import dev.millrace.connector.storage.store.local.FileOpener;
 import java.util.Map;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
-import org.apache.kafka.connect.sink.SinkConnector;
 
 /** Writes records to CSV files, each record once. */
-public final class CsvSinkConnector extends SinkConnector {
-
-    private Map<String, String> properties = Map.of();
-
-    @Override
-    public String version() {
-        return CsvSourceConnector.VERSION;
-    }
+public final class CsvSinkConnector extends FileSinkConnector {
 
     @Override
     public Class<? extends Task> taskClass() {
@@ -35,33 +24,7 @@ public final class CsvSinkConnector extends SinkConnector {
     }
 
     @Override
-    public Config validate(Map<String, String> settings) {
-        return SettingException.validate(CsvSinkConfig.DEFINITION, settings, CsvSinkConfig::check);
-    }
-
-    /**
-     * Checks the settings.
-     *
-     * @throws ConfigException in one line, when one is wrong
-     */
-    @Override
-    public void start(Map<String, String> settings) {
-        CsvSinkConfig.check(settings);
-        properties = Map.copyOf(settings);
-    }
-
-    @Override
-    public List<Map<String, String>> taskConfigs(int maxTasks) {
-        return Collections.nCopies(maxTasks, properties);
-    }
-
-    @Override
-    public void stop() {}
-
-    /** Moves the offsets that are stored beside the files, too. */
-    @Override
-    public boolean alterOffsets(Map<String, String> settings, Map<TopicPartition, Long> offsets) {
-        StoredOffsets.alter(settings, offsets);
-        return true;
+    protected SinkFormat format(Map<String, String> settings) {
+        return new CsvSinkFormat(settings, FileOpener.DISK);
     }
 }

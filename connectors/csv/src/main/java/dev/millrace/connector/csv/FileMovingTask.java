@@ -1,6 +1,5 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.source.offset.RecordOffset;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +12,8 @@ public final class FileMovingTask extends CsvSourceTask {
         onOffsetsCommitted();
     }
 
-    /**
-     * Notes that a record needs no more care.
-     *
-     * @param metadata null for a record that was dropped
-     */
     @Override
     public void commitRecord(SourceRecord record, @Nullable RecordMetadata metadata) {
-        if (record.sourceOffset() instanceof RecordOffset offset) {
-            offset.settled(metadata != null);
-        }
+        onSettled(record, metadata);
     }
 }

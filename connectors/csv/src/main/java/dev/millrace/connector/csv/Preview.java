@@ -1,17 +1,20 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.source.CsvFile;
-import dev.millrace.connector.csv.source.FileRecords;
-import dev.millrace.connector.csv.source.TopicTypes;
+import dev.millrace.connector.csv.source.CsvRows;
+import dev.millrace.connector.csv.source.CsvSourceFormat;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.config.FileSettings;
-import dev.millrace.connector.csv.source.config.InputFiles;
 import dev.millrace.connector.csv.source.config.SchemaSettings;
-import dev.millrace.connector.csv.source.config.Settings;
-import dev.millrace.connector.csv.source.file.FileLook;
-import dev.millrace.connector.csv.source.offset.KnownFile;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.storage.Stores;
+import dev.millrace.connector.storage.source.FileRecords;
+import dev.millrace.connector.storage.source.OpenFile;
+import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.source.config.InputFiles;
+import dev.millrace.connector.storage.source.format.SourceFile;
+import dev.millrace.connector.storage.source.offset.KnownFile;
+import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
@@ -61,7 +64,7 @@ public final class Preview {
     /** Returns the settings that the arguments make together. Types are looked for unless they say otherwise. */
     static Map<String, String> settings(String... arguments) throws IOException {
         Map<String, String> settings =
-                new HashMap<>(Map.of(Settings.TOPIC, "preview", SchemaSettings.GENERATION, "true"));
+                new HashMap<>(Map.of(FileSettings.TOPIC, "preview", SchemaSettings.GENERATION, "true"));
         for (String argument : arguments) {
             int equals = argument.indexOf('=');
             if (argument.endsWith(".properties")) {
@@ -74,7 +77,8 @@ public final class Preview {
             } else if (equals > 0) {
                 settings.put(argument.substring(0, equals), argument.substring(equals + 1));
             } else {
-                settings.merge(Settings.INPUT_PATH, argument.replace(",", "\\,"), (one, other) -> one + "," + other);
+                settings.merge(
+                        FileSettings.INPUT_PATH, argument.replace(",", "\\,"), (one, other) -> one + "," + other);
             }
         }
         return settings;
@@ -84,32 +88,38 @@ public final class Preview {
         Map<String, String> readOnly = new HashMap<>(settings);
         readOnly.remove(FileSettings.PROCESSING_EXTENSION);
         CsvSourceConfig config = new CsvSourceConfig(readOnly);
-        InputFiles input = InputFiles.of(config, Clock.systemUTC());
-        List<Path> files = input.list();
-        if (files.isEmpty()) {
-            out.println("no files in " + config.inputPath());
-            return;
-        }
-        Path file = files.get(0);
-        out.println(file + (files.size() == 1 ? "" : ", the first of " + files.size() + " files"));
-        FileLook look = FileLook.at(file);
-        ColumnWarnings warnings = new ColumnWarnings(out::println);
-        try (CsvFile opened = CsvFile.open(file, config, null, TopicTypes.ofInput(config, input, warnings));
-                FileRecords records = new FileRecords(
-                        opened, config, KnownFile.unread(file, look.id()), look, () -> "preview", warnings)) {
-            if (!opened.hasHeader()) {
-                out.println("has no rows");
-                return;
-            }
-            showFields(opened);
-            showRecords(records);
-            showTypes(opened.types());
+        try (Stores stores = config.files().stores()) {
+            show(config);
         }
     }
 
-    private void showFields(CsvFile file) {
+    private void show(CsvSourceConfig config) throws IOException {
+        List<Location> files = new InputFiles(config.files(), Clock.systemUTC()).list();
+        if (files.isEmpty()) {
+            out.println("no files in " + config.files().inputPath());
+            return;
+        }
+        Location file = files.get(0);
+        out.println(file + (files.size() == 1 ? "" : ", the first of " + files.size() + " files"));
+        FileLook look = file.look();
+        var format = new CsvSourceFormat(config, new ColumnWarnings(out::println));
+        try (var records = new FileRecords(
+                        OpenFile.open(look, format, null), format, KnownFile.unread(file, look.id()), () -> "preview");
+                SourceFile again = SourceFile.open(file, config.files());
+                CsvRows table = format.read(again, null)) {
+            if (table == null) {
+                out.println("has no rows");
+                return;
+            }
+            showFields(table);
+            showRecords(records);
+            showTypes(table.types());
+        }
+    }
+
+    private void showFields(CsvRows table) {
         out.println();
-        for (Field field : file.shape().valueSchema().fields()) {
+        for (Field field : table.valueSchema().fields()) {
             out.printf("%-24s %s%n", field.name(), type(field.schema()));
         }
     }

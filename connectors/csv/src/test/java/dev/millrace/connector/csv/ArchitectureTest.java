@@ -55,6 +55,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.millrace.connector.csv..",
                     "dev.millrace.connector.values",
+                    "dev.millrace.connector.storage..",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.clients.producer",

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.storage.source.offset.FilePosition;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static dev.millrace.connector.csv.Run.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.source.TaskShare;
-import dev.millrace.connector.csv.source.offset.FilePosition;
+import dev.millrace.connector.storage.source.TaskShare;
+import dev.millrace.connector.storage.source.offset.FilePosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,8 +171,9 @@ class CsvSourceConnectorTest {
             connector.start(settings("input.path", folder.toString()));
             List<Map<String, String>> tasks = connector.taskConfigs(2);
             assertThat(tasks).hasSize(2);
-            assertThat(TaskShare.files(tasks.get(0))).containsExactly(folder.resolve("b.csv"));
+            assertThat(TaskShare.files(tasks.get(0))).map(Path::of).containsExactly(folder.resolve("b.csv"));
             assertThat(TaskShare.files(tasks.get(1)))
+                    .map(Path::of)
                     .containsExactly(file, folder.resolve("c.csv"), folder.resolve("d.csv"));
         }
 

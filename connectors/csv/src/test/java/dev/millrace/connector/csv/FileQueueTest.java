@@ -5,19 +5,20 @@ import static dev.millrace.connector.csv.Run.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.source.TaskShare;
-import dev.millrace.connector.csv.source.config.InputFiles;
-import dev.millrace.connector.csv.source.offset.FilePosition;
-import dev.millrace.connector.csv.source.offset.KnownFile;
+import dev.millrace.connector.storage.source.TaskShare;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FileId;
+import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.connector.storage.store.local.LocalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -145,8 +146,7 @@ class FileQueueTest {
         void goes_on_where_a_stored_offset_of_format_1_says() throws IOException {
             Path file = write("a.csv", "1", "2");
             read();
-            FilePosition position = KnownFile.ofOffset("#0", file, offsets.offset(Map.of("file", "#0")))
-                    .position();
+            FilePosition position = FilePosition.ofOffset(offsets.offset(Map.of("file", "#0")));
             StoredOffsets released = new StoredOffsets();
             released.put(Map.of("file", file.toString()), position.toOffset());
             append(file, "3");
@@ -162,8 +162,11 @@ class FileQueueTest {
             for (int i = 0; i < 5; i++) {
                 write(i + ".csv", String.valueOf(i));
             }
-            List<Path> files = new InputFiles(folder.toString(), Pattern.compile(".*")).list();
-            List<Map<String, String>> shares = TaskShare.ofKnown(files, file -> 1, 2);
+            List<FileLook> files = new LocalFile(folder)
+                    .children().stream()
+                            .map(file -> new FileLook(file, 1, FileTime.fromMillis(0), FileId.NONE))
+                            .toList();
+            List<Map<String, String>> shares = TaskShare.ofKnown(files, 2);
             List<Object> rows = new ArrayList<>();
             for (int task = 0; task < 2; task++) {
                 Map<String, String> settings = settings("input.path", folder.toString());

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.format;
 
+import dev.millrace.connector.storage.text.CharsetBytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;

@@ -1,23 +1,17 @@
 package dev.millrace.connector.csv.sink;
 
 import dev.millrace.connector.csv.format.CsvDialect;
-import dev.millrace.connector.csv.sink.row.FileNameTemplate;
-import dev.millrace.connector.csv.sink.row.RecordColumns;
 import dev.millrace.connector.csv.sink.row.RowFormat;
 import dev.millrace.connector.csv.sink.row.RowPrinter;
+import dev.millrace.connector.storage.Stores;
+import dev.millrace.connector.storage.sink.SinkConfig;
+import dev.millrace.connector.storage.store.local.FileOpener;
 import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -27,93 +21,19 @@ public final class CsvSinkConfig {
 
     public static final ConfigDef DEFINITION = Settings.DEFINITION;
 
-    /** The reaction to a record without a value. */
-    enum NullValues {
-        FAIL,
-        IGNORE,
-        WRITE
-    }
-
     private static final Pattern CHARACTER_CODE = Pattern.compile("[0-9]{1,3}");
 
     private final AbstractConfig settings;
-    private final String connector;
-    private final Path output;
+    private final SinkConfig files;
     private final RowFormat format;
-    private final FileNameTemplate fileName;
-    private final RecordColumns columns;
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
-    public CsvSinkConfig(Map<String, String> properties) {
+    CsvSinkConfig(Map<String, String> properties, FileOpener opener) {
         settings = new AbstractConfig(DEFINITION, properties, false);
-        connector = Objects.requireNonNullElse(properties.get("name"), "csv-sink");
-        output = outputFolder();
-        format = format(zone());
-        fileName = fileName(properties);
-        columns = columns();
+        files = new SinkConfig(settings, ".csv-sink", new Stores(settings, opener));
+        format = format(files.zone());
         if (writesByteOrderMark() && !format.charset().name().startsWith("UTF-")) {
             throw new SettingException(Settings.BYTE_ORDER_MARK, "only Unicode has one: set csv.file.charset=UTF-8");
-        }
-        if (fileName.dependsOnRecord()
-                && !settings.getList(Settings.TABLE_TOPICS).isEmpty()) {
-            throw new SettingException(
-                    Settings.FILE_NAME,
-                    "a topic in table.topics has one file: remove {{timestamp}} and {{field}}, or empty table.topics");
-        }
-        if (nullValues() == NullValues.WRITE && settings.getList(Settings.PARTS).equals(List.of("value"))) {
-            throw new SettingException(
-                    Settings.NULL_VALUES, "write needs more than the value in format.output.fields, such as key,value");
-        }
-    }
-
-    /**
-     * Checks the settings and the right to write to the folder.
-     *
-     * @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy
-     */
-    public static void check(Map<String, String> properties) {
-        CsvSinkConfig config = new CsvSinkConfig(properties);
-        config.requireOwnFile();
-        Path existing = config.output();
-        while (!Files.exists(existing) && existing.getParent() != null) {
-            existing = existing.getParent();
-        }
-        if (!Files.isDirectory(existing)) {
-            throw new SettingException(Settings.OUTPUT_PATH, existing + " is no folder");
-        }
-        if (!Files.isWritable(existing)) {
-            throw new SettingException(
-                    Settings.OUTPUT_PATH, "user " + System.getProperty("user.name") + " may not write to " + existing);
-        }
-    }
-
-    /** Refuses the one file of a template if it exists, and this connector has never written to the folder. */
-    private void requireOwnFile() {
-        Optional<Path> file = fileName.fixedName().map(output::resolve).filter(Files::exists);
-        if (file.isPresent() && !Files.exists(ManifestFile.folder(output, connector))) {
-            throw new SettingException(
-                    Settings.FILE_NAME,
-                    file.get() + " exists and is not replaced: move it away, or choose another name");
-        }
-    }
-
-    private Path outputFolder() {
-        try {
-            return Path.of(settings.getString(Settings.OUTPUT_PATH))
-                    .toAbsolutePath()
-                    .normalize();
-        } catch (InvalidPathException e) {
-            throw new SettingException(Settings.OUTPUT_PATH, "is no path: " + e.getMessage());
-        }
-    }
-
-    private ZoneId zone() {
-        String zone = settings.getString(Settings.TIMEZONE);
-        try {
-            return ZoneId.of(zone);
-        } catch (DateTimeException e) {
-            throw new SettingException(
-                    Settings.TIMEZONE, "no time zone '" + zone + "'; expected UTC, Europe/Berlin or +02:00");
         }
     }
 
@@ -175,79 +95,12 @@ public final class CsvSinkConfig {
                 setting, "'" + text + "' is neither a character nor the decimal code of one; 9 is a tab");
     }
 
-    private FileNameTemplate fileName(Map<String, String> properties) {
-        FileNameTemplate template;
-        try {
-            template = new FileNameTemplate(settings.getString(Settings.FILE_NAME), format.zone());
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(Settings.FILE_NAME, String.valueOf(e.getMessage()));
-        }
-        String topics = Objects.requireNonNullElse(properties.get("topics"), "");
-        if (!template.namesTopic() && (topics.contains(",") || properties.containsKey("topics.regex"))) {
-            throw new SettingException(Settings.FILE_NAME, "add {{topic}}, as there is more than one");
-        }
-        return template;
-    }
-
-    private RecordColumns columns() {
-        List<String> parts = settings.getList(Settings.PARTS);
-        if (parts.isEmpty()) {
-            throw new SettingException(Settings.PARTS, "name at least one of " + RecordColumns.PARTS);
-        }
-        try {
-            return new RecordColumns(
-                    parts,
-                    settings.getList(Settings.FIELDS),
-                    choice(Settings.NESTED).equals("FLATTEN"));
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(Settings.PARTS, String.valueOf(e.getMessage()));
-        }
-    }
-
     private String choice(String setting) {
         return settings.getString(setting).toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the connector's name. */
-    String connector() {
-        return connector;
-    }
-
-    Path output() {
-        return output;
-    }
-
-    FileNameTemplate fileName() {
-        return fileName;
-    }
-
-    /** Returns whether finished files give way to those of a new topic. */
-    boolean replacesFiles() {
-        return settings.getBoolean(Settings.REPLACE);
-    }
-
-    boolean isTable(String topic) {
-        return settings.getList(Settings.TABLE_TOPICS).contains(topic);
-    }
-
-    boolean compresses() {
-        return choice(Settings.COMPRESSION).equals("GZIP");
-    }
-
-    RollLimits rollLimits() {
-        return new RollLimits(
-                settings.getLong(Settings.MAX_RECORDS),
-                settings.getLong(Settings.MAX_BYTES),
-                settings.getLong(Settings.ROTATE_MS),
-                settings.getLong(Settings.IDLE_MS));
-    }
-
-    RecordColumns recordColumns() {
-        return columns;
-    }
-
-    NullValues nullValues() {
-        return NullValues.valueOf(choice(Settings.NULL_VALUES));
+    SinkConfig files() {
+        return files;
     }
 
     RowFormat rowFormat() {

@@ -1,2 +1,2 @@
-/** The CSV sink: its settings, the files of each topic partition, and the offsets in finished files. */
+/** CSV as a format of sinks. */
 package dev.millrace.connector.csv.sink;

@@ -1,12 +1,12 @@
 package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.file.FileBytes;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.NumberFormats;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
+import dev.millrace.connector.storage.source.file.FileBytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package dev.millrace.connector.csv.source;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.file.FileBytes;
-import dev.millrace.connector.csv.source.file.FileHead;
-import dev.millrace.connector.csv.source.row.FileEncoding;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TableStart;
+import dev.millrace.connector.storage.source.file.FileBytes;
+import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.storage.text.FileEncoding;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
      * @throws ConnectException when the header can't be read
      */
     static @Nullable FileHeader read(
-            Path path, FileBytes bytes, FileHead head, CsvSourceConfig config, @Nullable TableStart known)
+            Location path, FileBytes bytes, FileHead head, CsvSourceConfig config, @Nullable TableStart known)
             throws IOException {
         boolean endIsFinal = endIsFinal(bytes, config);
         FileEncoding encoding;
@@ -89,7 +89,7 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
 
     /** Returns whether a file is complete. */
     static boolean endIsFinal(FileBytes bytes, CsvSourceConfig config) {
-        return !config.awaitsRows() || !bytes.mayGrow();
+        return !config.files().awaitsRows() || !bytes.mayGrow();
     }
 
     /** Returns a reader for all rows of values. */

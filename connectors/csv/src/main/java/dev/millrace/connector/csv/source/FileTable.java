@@ -1,13 +1,13 @@
 package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.file.FileBytes;
-import dev.millrace.connector.csv.source.file.FileHead;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableStart;
+import dev.millrace.connector.storage.source.file.FileBytes;
+import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -30,7 +30,7 @@ record FileTable(FileHeader header, TableStart start, RowShape shape, Map<String
      * @throws SettingException when it does not match the settings
      */
     static @Nullable FileTable of(
-            Path path,
+            Location path,
             FileBytes bytes,
             FileHead head,
             CsvSourceConfig config,

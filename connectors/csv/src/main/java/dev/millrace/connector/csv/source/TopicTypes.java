@@ -1,9 +1,9 @@
 package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.config.InputFiles;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.storage.source.config.InputFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

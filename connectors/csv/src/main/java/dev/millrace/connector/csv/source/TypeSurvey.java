@@ -1,16 +1,18 @@
 package dev.millrace.connector.csv.source;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.file.FileBytes;
-import dev.millrace.connector.csv.source.file.FileHead;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
+import dev.millrace.connector.storage.source.file.FileBytes;
+import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.storage.text.ColumnNames;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,14 +51,16 @@ final class TypeSurvey {
     }
 
     /** Returns the types of the columns that have a value in these files. */
-    Map<String, FoundType> of(List<Path> files) {
+    Map<String, FoundType> of(List<Location> files) {
         for (int i = 0; i < files.size() && bytesLeft > 0; i++) {
-            Path file = files.get(i);
+            Location file = files.get(i);
             try (FileBytes bytes = FileBytes.open(file)) {
                 FileHeader header = FileHeader.read(file, bytes, FileHead.of(bytes), config, null);
                 if (header != null) {
                     read(file, bytes, header);
                 }
+            } catch (UnavailableException e) {
+                throw new UncheckedIOException(e);
             } catch (IOException | KafkaException e) {
                 // The task reports it when it reaches the file.
                 LOG.debug("can't look for types: file={} error={}", file, e.toString());
@@ -71,7 +75,7 @@ final class TypeSurvey {
         return types;
     }
 
-    private void read(Path file, FileBytes bytes, FileHeader header) throws IOException {
+    private void read(Location file, FileBytes bytes, FileHeader header) throws IOException {
         Column[] open = undecided(header.columns());
         boolean endIsFinal = FileHeader.endIsFinal(bytes, config);
         RowReader reader = header.rows(bytes, config);
@@ -106,7 +110,7 @@ final class TypeSurvey {
     }
 
     /** Returns whether the row has made a column text. */
-    private boolean add(Path file, Row.Parsed row, Column[] open) {
+    private boolean add(Location file, Row.Parsed row, Column[] open) {
         String[] cells = row.columns();
         boolean hasDecided = false;
         for (Column column : open) {

@@ -1,2 +1,2 @@
-/** The CSV source: its queue of files, and the records of each file. */
+/** CSV as a format of sources: the table in each file, and the types of its columns. */
 package dev.millrace.connector.csv.source;

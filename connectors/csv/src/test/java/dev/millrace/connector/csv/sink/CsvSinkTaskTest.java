@@ -7,6 +7,11 @@ import static dev.millrace.connector.csv.sink.SinkWorker.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.csv.CsvSinkConnector;
+import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.storage.store.PartitionStore;
+import dev.millrace.connector.storage.store.local.FileOpener;
+import dev.millrace.connector.storage.store.local.LocalOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,8 +105,8 @@ class CsvSinkTaskTest {
         @Test
         void the_file_of_another_program_is_refused() throws IOException {
             Files.writeString(Files.createDirectories(worker.output).resolve("out.csv"), "mine");
-            assertThatThrownBy(() -> CsvSinkConfig.check(
-                            Map.of("output.path", worker.output.toString(), SETTINGS[0], SETTINGS[1])))
+            assertThatThrownBy(() -> new CsvSinkConnector()
+                            .start(Map.of("output.path", worker.output.toString(), SETTINGS[0], SETTINGS[1])))
                     .hasMessageContaining("out.csv exists and is not replaced");
             assertThatThrownBy(() -> worker.start(SETTINGS).put(records(0, 1)))
                     .hasMessageContaining("out.csv exists and is not replaced");
@@ -297,8 +302,9 @@ class CsvSinkTaskTest {
                     .hasMessageContaining("DELETE /connectors/export/offsets");
         }
 
-        private ManifestFile manifest() {
-            return new ManifestFile(worker.output, "export", ORDERS);
+        private PartitionStore manifest() {
+            return new LocalOutput(worker.output, FileOpener.DISK)
+                    .partition(".csv-sink/export/orders-0.properties", "export", ORDERS);
         }
     }
 
@@ -453,7 +459,7 @@ class CsvSinkTaskTest {
         Files.delete(worker.output.resolve(FIRST));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         offsets.put(ORDERS, null);
-        StoredOffsets.alter(Map.of("name", "export", "output.path", worker.output.toString()), offsets);
+        new CsvSinkConnector().alterOffsets(Map.of("name", "export", "output.path", worker.output.toString()), offsets);
 
         CsvSinkTask again = worker.start();
         assertThat(worker.rewinds).isEmpty();

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.sink;
 
+import dev.millrace.connector.storage.store.local.FileOpener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -10,14 +11,14 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 
 /** A disk with little room: a write stores what fits, and fails when nothing does. */
-final class FillingDisk implements FileCreator.Opener {
+final class FillingDisk implements FileOpener {
 
     long roomBytes = Long.MAX_VALUE;
     boolean losesWrites;
 
     @Override
     public FileChannel open(Path path) throws IOException {
-        return new LimitedFile(FileCreator.Opener.DISK.open(path));
+        return new LimitedFile(FileOpener.DISK.open(path));
     }
 
     private final class LimitedFile extends FileChannel {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -38,14 +39,17 @@ class MemoryLimitTest {
     }
 
     @Test
-    void files_are_finished_early_when_all_partitions_together_have_too_many() {
+    void files_are_finished_early_when_all_partitions_together_have_too_many_columns() {
         SinkWorker worker = SinkWorker.strict(folder);
         List<TopicPartition> partitions = IntStream.range(0, 14)
                 .mapToObj(i -> new TopicPartition("orders", i))
                 .toList();
         CsvSinkTask task = worker.startWith(partitions, "file.name.template", BY_FOLDER);
+        Map<String, Integer> value = new HashMap<>();
+        IntStream.range(0, 250).forEach(column -> value.put("c" + column, column));
         for (int i = 0; i < 1400; i++) {
-            task.put(List.of(new SinkRecord("orders", i / 100, null, null, null, Map.of("folder", i), i)));
+            value.put("folder", i);
+            task.put(List.of(new SinkRecord("orders", i / 100, null, null, null, Map.copyOf(value), i)));
         }
 
         assertThat(worker.files()).isNotEmpty();

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.sink;
 
+import dev.millrace.connector.storage.store.local.FileOpener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public final class SinkWorker implements SinkTaskContext {
     final List<String> reasons = new ArrayList<>();
     long nowMs;
     Map<String, String> topicIds = Map.of();
-    FileCreator.Opener opener = FileCreator.Opener.DISK;
+    FileOpener opener = FileOpener.DISK;
     private final boolean tolerant;
 
     private SinkWorker(Path output, boolean tolerant) {
@@ -125,7 +126,7 @@ public final class SinkWorker implements SinkTaskContext {
     private List<Path> paths(boolean isTemporary) {
         try (Stream<Path> paths = Files.walk(output)) {
             return paths.filter(Files::isRegularFile)
-                    .filter(path -> !path.startsWith(output.resolve(ManifestFile.FOLDER)))
+                    .filter(path -> !path.startsWith(output.resolve(".csv-sink")))
                     .filter(path -> path.getFileName().toString().startsWith(".") == isTemporary)
                     .toList();
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import static dev.millrace.connector.csv.sink.SinkWorker.committed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.storage.store.local.FileOpener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +152,7 @@ class TableFileTest {
             if (full[0]) {
                 throw new IOException("No space left on device");
             }
-            return FileCreator.Opener.DISK.open(path);
+            return FileOpener.DISK.open(path);
         };
         CsvSinkTask task = start();
         task.put(updates("a", 1));

@@ -1,8 +1,12 @@
 package dev.millrace.connector.csv.sink.row;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.format.Formulas;
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
+import dev.millrace.connector.storage.sink.row.Columns;
+import dev.millrace.connector.storage.sink.row.Placeholders;
+import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.storage.sink.row.Row;
+import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.values.JsonWriter;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.ValueException;

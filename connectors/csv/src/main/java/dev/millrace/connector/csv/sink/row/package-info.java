@@ -1,2 +1,2 @@
-/** Converts records to the text of rows and to file names. */
+/** Converts columns to the text of rows. */
 package dev.millrace.connector.csv.sink.row;

@@ -1,22 +1,17 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.format.CsvDialect;
-import dev.millrace.connector.csv.source.file.FileLook;
-import dev.millrace.connector.csv.source.file.FileOrder;
 import dev.millrace.connector.csv.source.row.FieldSpec;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TypeSearch;
+import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.values.SettingException;
 import java.nio.charset.Charset;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +21,11 @@ public final class CsvSourceConfig {
 
     private final AbstractConfig settings;
     private final Map<String, String> given;
+    private final SourceConfig files;
     private final CsvDialect dialect;
     private final RecordSchemas schemas;
     private final HeaderSettings header;
     private final FieldSettings fields;
-    private final Pattern filePattern;
-    private final MalformedRows malformedRows;
-    private final Cleanup cleanup;
-    private final Comparator<FileLook> fileOrder;
-    // Needed for each row: a look-up in the settings takes as long as a column.
-    private final String topic;
-    private final boolean follow;
-    private final TimestampMode timestampMode;
 
     /**
      * Reads the settings.
@@ -48,34 +36,15 @@ public final class CsvSourceConfig {
         this.given = Map.copyOf(properties);
         this.settings = new AbstractConfig(Settings.definition(properties), properties, false);
         TimeSettings times = TimeSettings.of(settings);
-        this.filePattern = filePattern(settings.getString(Settings.INPUT_FILE_PATTERN));
+        this.files = new SourceConfig(settings);
         this.dialect = DialectSettings.dialect(settings);
-        this.malformedRows = malformedRows(settings);
-        this.topic = settings.getString(Settings.TOPIC);
-        this.cleanup = Cleanup.of(settings);
-        Boolean follows = settings.getBoolean(Settings.FOLLOW);
-        this.follow = follows == null ? cleanup.isOn() : follows;
-        this.timestampMode = timestampMode(settings);
-        this.fileOrder = FileOrder.of(FileSettings.SORT_ATTRIBUTES, settings.getList(FileSettings.SORT_ATTRIBUTES));
-        if (malformedRows == MalformedRows.DEAD_LETTER && malformedRowsTopic().isBlank()) {
-            throw new SettingException(Settings.MALFORMED_ROWS_TOPIC, "needed with malformed.rows=dead-letter");
-        }
         this.schemas = RecordSchemas.of(settings);
         this.header = HeaderSettings.of(settings, given, schemas);
         this.fields = new FieldSettings(settings, given, times, dialect.nulls() != CsvDialect.NullIndicator.NEITHER);
     }
 
-    /** Returns the unparsed setting: only {@code PathList} can distinguish a comma in a name from a separator. */
-    public String inputPath() {
-        return given.getOrDefault(Settings.INPUT_PATH, "");
-    }
-
-    Pattern inputFilePattern() {
-        return filePattern;
-    }
-
-    public String topic() {
-        return topic;
+    public SourceConfig files() {
+        return files;
     }
 
     public CsvDialect csvDialect() {
@@ -106,70 +75,6 @@ public final class CsvSourceConfig {
         return settings.getInt(Settings.FILE_BUFFER_BYTES);
     }
 
-    public MalformedRows onMalformedRow() {
-        return malformedRows;
-    }
-
-    public String malformedRowsTopic() {
-        return settings.getString(Settings.MALFORMED_ROWS_TOPIC);
-    }
-
-    /** Returns whether to wait for more files. */
-    public boolean follow() {
-        return follow;
-    }
-
-    /** Returns whether files may grow. Files that are moved or deleted once they are read do not. */
-    public boolean awaitsRows() {
-        return follow && !cleanup.isOn();
-    }
-
-    public Cleanup cleanup() {
-        return cleanup;
-    }
-
-    /** Returns whether the task fails at a file that can't be read, instead of going on with the next one. */
-    public boolean haltsOnError() {
-        return settings.getBoolean(Settings.HALT_ON_ERROR);
-    }
-
-    public Comparator<FileLook> fileOrder() {
-        return fileOrder;
-    }
-
-    long fileMinimumAgeMs() {
-        return settings.getLong(FileSettings.MINIMUM_AGE_MS);
-    }
-
-    /** Returns the extension of flags, or an empty text. */
-    public String processingExtension() {
-        return settings.getString(FileSettings.PROCESSING_EXTENSION);
-    }
-
-    boolean walksRecursively() {
-        return settings.getBoolean(FileSettings.WALK_RECURSIVELY);
-    }
-
-    public boolean hasMetadataHeaders() {
-        return settings.getString(FileSettings.METADATA_LOCATION).equalsIgnoreCase("HEADERS");
-    }
-
-    public TimestampMode timestampMode() {
-        return timestampMode;
-    }
-
-    public boolean restartsChangedFile() {
-        return settings.getString(Settings.FILE_CHANGED).equals("restart");
-    }
-
-    public int batchSize() {
-        return settings.getInt(Settings.BATCH_SIZE);
-    }
-
-    public long emptyPollWaitMs() {
-        return settings.getLong(Settings.EMPTY_POLL_WAIT_MS);
-    }
-
     /** Returns whether columns get the types of their values. */
     public boolean findsTypes() {
         return schemas.findsTypes();
@@ -188,7 +93,7 @@ public final class CsvSourceConfig {
         } else if (schemas.key().fields().stream().anyMatch(column::equalsIgnoreCase)) {
             mode = TypeSearch.Mode.EXACT_KEY;
         } else {
-            mode = follow ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;
+            mode = files.follow() ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;
         }
         return new TypeSearch(column, fields.numberSymbols(""), mode);
     }
@@ -235,12 +140,7 @@ public final class CsvSourceConfig {
         requireColumns(specs.stream().map(FieldSpec::name).toList());
         try {
             return new RowShape(
-                    columns,
-                    specs,
-                    schemas.valueStruct(),
-                    schemas.key(),
-                    timestampMode == TimestampMode.FIELD ? settings.getString(Settings.TIMESTAMP_FIELD) : null,
-                    nullText());
+                    columns, specs, schemas.valueStruct(), schemas.key(), files.timestampField(), nullText());
         } catch (IllegalArgumentException e) {
             throw new SettingException(
                     value == null ? Settings.FIELDS : SchemaSettings.VALUE_SCHEMA, String.valueOf(e.getMessage()));
@@ -280,36 +180,6 @@ public final class CsvSourceConfig {
                 && !columns.isEmpty()
                 && settings.getList(Settings.FIELDS).isEmpty()) {
             FieldNames.requireAmong(given, columns);
-        }
-    }
-
-    private static MalformedRows malformedRows(AbstractConfig settings) {
-        String setting = settings.getString(Settings.MALFORMED_ROWS);
-        if (setting == null) {
-            return settings.getBoolean(Settings.HALT_ON_ERROR) ? MalformedRows.FAIL : MalformedRows.SKIP;
-        }
-        return MalformedRows.of(setting);
-    }
-
-    private static TimestampMode timestampMode(AbstractConfig settings) {
-        String name = settings.getString(FileSettings.TIMESTAMP_MODE);
-        String field = settings.getString(Settings.TIMESTAMP_FIELD);
-        if (name == null) {
-            return field == null ? TimestampMode.PROCESS_TIME : TimestampMode.FIELD;
-        }
-        TimestampMode mode = TimestampMode.valueOf(name.toUpperCase(Locale.ROOT));
-        if (mode == TimestampMode.FIELD && field == null) {
-            throw new SettingException(
-                    Settings.TIMESTAMP_FIELD, "needed with " + FileSettings.TIMESTAMP_MODE + "=FIELD");
-        }
-        return mode;
-    }
-
-    private static Pattern filePattern(String expression) {
-        try {
-            return Pattern.compile(expression);
-        } catch (PatternSyntaxException e) {
-            throw new SettingException(Settings.INPUT_FILE_PATTERN, "not a regular expression: " + e.getDescription());
         }
     }
 }

@@ -1,12 +1,13 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.format.ColumnNames;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.row.FieldSpec;
 import dev.millrace.connector.csv.source.row.FieldType;
 import dev.millrace.connector.csv.source.row.FoundType;
-import dev.millrace.connector.csv.source.row.NumberSymbols;
-import dev.millrace.connector.csv.source.row.TimeFormat;
+import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.storage.text.NumberSymbols;
+import dev.millrace.connector.storage.text.TimeFormat;
 import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,6 @@ final class FieldSettings {
     private boolean isNullWhenEmpty(String field, FieldType type) {
         return !type.equals(FieldType.STRING)
                 && settings.getList(Settings.KEY_FIELDS).stream().noneMatch(field::equalsIgnoreCase)
-                && !field.equalsIgnoreCase(settings.getString(Settings.TIMESTAMP_FIELD));
+                && !field.equalsIgnoreCase(settings.getString(FileSettings.TIMESTAMP_FIELD));
     }
 }

@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.format.ColumnNames;
+import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
 import java.util.Arrays;

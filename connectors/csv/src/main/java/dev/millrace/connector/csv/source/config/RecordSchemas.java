@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.source.row.KeyShape;
+import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.values.SettingException;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;

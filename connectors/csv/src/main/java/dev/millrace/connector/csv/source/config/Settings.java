@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.config;
 
+import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.values.TypeNames;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigException;
 
 /**
  * The definitions of the settings. Names are those of the spooldir connectors where these have the setting.
@@ -16,10 +16,6 @@ import org.apache.kafka.common.config.ConfigException;
  * that a validation shows which settings are known.
  */
 public final class Settings {
-
-    public static final String TOPIC = "topic";
-    public static final String INPUT_PATH = "input.path";
-    static final String INPUT_FILE_PATTERN = "input.file.pattern";
     static final String FIRST_ROW_AS_HEADER = "csv.first.row.as.header";
     static final String COLUMNS = "csv.columns";
     static final String SEPARATOR = "csv.separator.char";
@@ -39,15 +35,7 @@ public final class Settings {
     static final String FIELDS = "fields";
     static final String REQUIRED_COLUMNS = "required.columns";
     static final String KEY_FIELDS = "key.fields";
-    static final String TIMESTAMP_FIELD = "timestamp.field";
     static final String TIMEZONE = "parser.timestamp.timezone";
-    static final String MALFORMED_ROWS = "malformed.rows";
-    static final String MALFORMED_ROWS_TOPIC = "malformed.rows.topic";
-    static final String HALT_ON_ERROR = "halt.on.error";
-    static final String FOLLOW = "follow";
-    static final String FILE_CHANGED = "file.changed";
-    static final String BATCH_SIZE = "batch.size";
-    static final String EMPTY_POLL_WAIT_MS = "empty.poll.wait.ms";
     static final String FILE_BUFFER_BYTES = "file.buffer.size.bytes";
 
     static final String AUTO = "auto";
@@ -56,36 +44,13 @@ public final class Settings {
     static final List<String> OF_FIELDS =
             List.of("column", "type", "format", "optional", "default", "strip", "decimal", "thousands");
     static final Pattern FIELD_SETTING = Pattern.compile("field\\.(.+)\\.([a-z]+)");
-    private static final int BATCH_SIZE_MAX = 100_000;
     /** The limit of Java arrays is 2 GiB; brokers refuse smaller records. */
     private static final int ROW_BYTES_LIMIT = 1 << 30;
 
     private Settings() {}
 
     public static ConfigDef definition(Map<String, String> properties) {
-        ConfigDef definition = ParserSettings.define(SchemaSettings.define(FileSettings.define(new ConfigDef())))
-                .define(
-                        TOPIC,
-                        ConfigDef.Type.STRING,
-                        ConfigDef.NO_DEFAULT_VALUE,
-                        new ConfigDef.NonEmptyString(),
-                        ConfigDef.Importance.HIGH,
-                        "The topic to write to.")
-                .define(
-                        INPUT_PATH,
-                        ConfigDef.Type.LIST,
-                        ConfigDef.NO_DEFAULT_VALUE,
-                        notEmpty(),
-                        ConfigDef.Importance.HIGH,
-                        "Files, folders and globs (**/*.csv, *.{csv,tsv}), separated by commas; \\, is a comma in a name. In a"
-                                + " folder, the files that match input.file.pattern. Files whose name begins with a dot must be asked"
-                                + " for by a dot.")
-                .define(
-                        INPUT_FILE_PATTERN,
-                        ConfigDef.Type.STRING,
-                        ".*\\.csv",
-                        ConfigDef.Importance.MEDIUM,
-                        "Regular expression for the whole name of a file in a folder.")
+        ConfigDef definition = ParserSettings.define(SchemaSettings.define(FileSettings.definition(".*\\.csv")))
                 .define(
                         FIRST_ROW_AS_HEADER,
                         ConfigDef.Type.BOOLEAN,
@@ -212,72 +177,11 @@ public final class Settings {
                         ConfigDef.Importance.MEDIUM,
                         "Fields of the record's key. One field becomes a value, several become a struct.")
                 .define(
-                        TIMESTAMP_FIELD,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.Importance.MEDIUM,
-                        "The field with the record's time, of type timestamp, or int64 as milliseconds since the epoch.")
-                .define(
                         TIMEZONE,
                         ConfigDef.Type.STRING,
                         "UTC",
                         ConfigDef.Importance.LOW,
                         "The time zone of times without one.")
-                .define(
-                        MALFORMED_ROWS,
-                        ConfigDef.Type.STRING,
-                        null,
-                        ConfigDef.LambdaValidator.with(
-                                (name, value) -> {
-                                    if (value != null) {
-                                        ConfigDef.ValidString.in(MalformedRows.SETTINGS)
-                                                .ensureValid(name, value);
-                                    }
-                                },
-                                () -> "[fail, skip, dead-letter]"),
-                        ConfigDef.Importance.HIGH,
-                        "The handling of rows with broken quotes, a wrong number of columns, or a value of another type: "
-                                + "fail (the default), skip, or dead-letter.")
-                .define(
-                        MALFORMED_ROWS_TOPIC,
-                        ConfigDef.Type.STRING,
-                        "",
-                        ConfigDef.Importance.MEDIUM,
-                        "The topic for malformed rows with dead-letter.")
-                .define(
-                        HALT_ON_ERROR,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        ConfigDef.Importance.LOW,
-                        "The older name of malformed.rows, used if that is not set: true is fail, false is skip.")
-                .define(
-                        FOLLOW,
-                        ConfigDef.Type.BOOLEAN,
-                        null,
-                        ConfigDef.Importance.MEDIUM,
-                        "Whether to wait for more rows and more files; otherwise the end of the files is the end of the work. When "
-                                + "files are moved or deleted, more files only, and the default is true; otherwise it is false.")
-                .define(
-                        FILE_CHANGED,
-                        ConfigDef.Type.STRING,
-                        "fail",
-                        ConfigDef.ValidString.in("fail", "restart"),
-                        ConfigDef.Importance.LOW,
-                        "The handling of a file that was replaced while it was being read: fail, or restart at its beginning.")
-                .define(
-                        BATCH_SIZE,
-                        ConfigDef.Type.INT,
-                        1000,
-                        ConfigDef.Range.between(1, BATCH_SIZE_MAX),
-                        ConfigDef.Importance.LOW,
-                        "The largest number of records per poll. Batches of large rows are smaller.")
-                .define(
-                        EMPTY_POLL_WAIT_MS,
-                        ConfigDef.Type.LONG,
-                        500L,
-                        ConfigDef.Range.atLeast(1),
-                        ConfigDef.Importance.LOW,
-                        "The pause before a search for more rows, in milliseconds.")
                 .define(
                         FILE_BUFFER_BYTES,
                         ConfigDef.Type.INT,
@@ -358,15 +262,5 @@ public final class Settings {
             }
         }
         return names;
-    }
-
-    private static ConfigDef.Validator notEmpty() {
-        return ConfigDef.LambdaValidator.with(
-                (name, value) -> {
-                    if (value instanceof List<?> list && list.isEmpty()) {
-                        throw new ConfigException(name, value, "name at least one file, folder or glob");
-                    }
-                },
-                () -> "not empty");
     }
 }

@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.csv.source.row.TimeFormat;
+import dev.millrace.connector.storage.text.TimeFormat;
 import dev.millrace.connector.values.SettingException;
 import java.time.DateTimeException;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 

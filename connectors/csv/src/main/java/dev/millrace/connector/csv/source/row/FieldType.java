@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.NumberSymbols;
+import dev.millrace.connector.storage.text.TimeFormat;
 import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.Conversions;
 import dev.millrace.connector.values.JsonReader;

@@ -1,5 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.NumberSymbols;
 import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueType;

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.NumberSymbols;
 import java.util.List;
 
 /** Finds the settings for numbers in the formats of other countries. */

@@ -1,5 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.NumberSymbols;
+
 /** Finds the type of number that holds the values of a column, one value at a time. One thread. */
 final class NumberSearch {
 

@@ -2,6 +2,7 @@ package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.format.Formulas;
+import dev.millrace.connector.storage.text.MalformedRowException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

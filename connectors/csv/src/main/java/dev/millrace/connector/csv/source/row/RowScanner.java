@@ -1,7 +1,8 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.csv.format.CharsetBytes;
 import dev.millrace.connector.csv.format.CsvDialect;
+import dev.millrace.connector.storage.text.CharsetBytes;
+import dev.millrace.connector.storage.text.Utf16Channel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;

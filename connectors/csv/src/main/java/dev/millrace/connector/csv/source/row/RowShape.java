@@ -1,17 +1,13 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.csv.format.ColumnNames;
-import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.connector.storage.source.format.RecordShape;
+import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.values.FieldSetter;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueType;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -23,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The columns of one file into the record's value, key and time. Immutable. */
 public final class RowShape {
-
-    private static final Set<ValueType> RECORD_TIMES =
-            Set.of(ValueType.INT64, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
     private static final Pattern BLANKS_BEFORE_QUOTE = Pattern.compile("\\s+\"");
 
     /** The memory of a cell's value without its characters, and of a list for each character of its text. */
@@ -36,6 +29,7 @@ public final class RowShape {
     private final int columnCount;
     private final ColumnNames columnNames;
     private final Schema valueSchema;
+    private final RecordShape record;
     private final FieldSpec[] specs;
     private final Field[] fields;
     private final FieldSetter[] setters;
@@ -43,10 +37,6 @@ public final class RowShape {
     /** For each field the index of its column, or -1. */
     private final int[] columns;
 
-    private final List<Field> keyFields = new ArrayList<>();
-    private final @Nullable Schema keySchema;
-    private final boolean isKeyComposite;
-    private final @Nullable Field timestampField;
     private final @Nullable String nullText;
     private final int bytesPerCharacter;
 
@@ -85,27 +75,18 @@ public final class RowShape {
         this.valueSchema = valueStruct.build();
         this.fields = valueSchema.fields().toArray(new Field[0]);
         this.setters = FieldSetter.of(valueSchema.fields());
-        for (String name : key.fields()) {
-            this.keyFields.add(field(name, "key.fields"));
-        }
-        this.keySchema = key.schema().apply(keyFields);
-        this.isKeyComposite = keySchema != null && ValueType.of(keySchema) == ValueType.STRUCT;
+        this.record = new RecordShape(valueSchema, key, timestampField);
         boolean hasLists =
                 Arrays.stream(fields).anyMatch(field -> field.schema().type() == Schema.Type.ARRAY);
         this.bytesPerCharacter = hasLists ? LIST_BYTES_PER_CHARACTER : Character.BYTES;
-        this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
-        if (this.timestampField != null && !RECORD_TIMES.contains(ValueType.of(this.timestampField.schema()))) {
-            throw new IllegalArgumentException("timestamp.field '" + timestampField
-                    + "' must be of type timestamp, or int64 with milliseconds since the epoch");
-        }
+    }
+
+    public RecordShape record() {
+        return record;
     }
 
     public Schema valueSchema() {
         return valueSchema;
-    }
-
-    public @Nullable Schema keySchema() {
-        return keySchema;
     }
 
     /** Estimates the memory of a row's record. */
@@ -152,7 +133,7 @@ public final class RowShape {
     }
 
     private Object accept(int field, Inexact inexact, ColumnWarnings warnings) throws MalformedRowException {
-        if (keyFields.contains(fields[field])) {
+        if (record.isInKey(fields[field])) {
             throw new MalformedRowException(inexact.loss() + ", so that different keys could become equal; "
                     + inexact.remedy(specs[field].name()));
         }
@@ -180,59 +161,6 @@ public final class RowShape {
                 : "";
     }
 
-    /**
-     * The record's key, or null when it has none.
-     *
-     * @throws MalformedRowException when a field is null that may not be null in the key
-     */
-    public @Nullable Object key(Struct value) throws MalformedRowException {
-        if (keySchema == null) {
-            return null;
-        }
-        if (!isKeyComposite) {
-            return value.get(keyFields.get(0));
-        }
-        Struct key = new Struct(keySchema);
-        for (Field field : keyFields) {
-            Field inKey = keySchema.field(field.name());
-            Object fieldValue = value.get(field);
-            if (fieldValue == null && !inKey.schema().isOptional()) {
-                throw new MalformedRowException("field '" + field.name() + "' of the key is empty");
-            }
-            key.put(inKey, fieldValue);
-        }
-        return key;
-    }
-
-    /**
-     * The record's time in milliseconds since the epoch, or null to leave it to whoever writes the record.
-     *
-     * @throws MalformedRowException for a time before the epoch: a record can't have one
-     */
-    public @Nullable Long timestamp(Struct value) throws MalformedRowException {
-        if (timestampField == null) {
-            return null;
-        }
-        Object time = value.get(timestampField);
-        if (time == null) {
-            return null;
-        }
-        long epochMs;
-        try {
-            Object moment = ConnectValues.toJava(timestampField.schema(), time);
-            epochMs = moment instanceof Long number
-                    ? number
-                    : Times.toInstant(Objects.requireNonNull(moment), ZoneOffset.UTC)
-                            .toEpochMilli();
-        } catch (ValueException e) {
-            throw new MalformedRowException("field '" + timestampField.name() + "' " + e.reason());
-        }
-        if (epochMs < 0) {
-            throw new MalformedRowException("field '" + timestampField.name() + "' is before 1970");
-        }
-        return epochMs;
-    }
-
     private static int indexOf(FieldSpec spec, ColumnNames columnNames) {
         int index = columnNames.indexOf(spec.column());
         if (index < 0) {
@@ -241,15 +169,5 @@ public final class RowShape {
                     + ".column names another one");
         }
         return index;
-    }
-
-    private Field field(String name, String setting) {
-        List<String> names = valueSchema.fields().stream().map(Field::name).toList();
-        int index = ColumnNames.indexOf(names, name);
-        if (index < 0) {
-            throw new IllegalArgumentException(
-                    setting + ": there is no field '" + name + "'; the fields are: " + String.join(", ", names));
-        }
-        return valueSchema.fields().get(index);
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -13,16 +14,46 @@ public record TableStart(char separator, int linesAbove, Map<String, FoundType> 
     /** A table without special features. */
     public static final TableStart PLAIN = new TableStart(',', 0);
 
+    private static final String SEPARATOR = "separator";
+    private static final String LINES_ABOVE = "lines.above";
+    private static final String TYPE_OF = "type.";
+
     public TableStart(char separator, int linesAbove) {
         this(separator, linesAbove, Map.of());
     }
 
-    /** Returns whether the table is plain apart from its types. Called for each record, so it compares no objects. */
+    /** Returns whether the table is plain apart from its types.  */
     public boolean isPlain() {
         return separator == ',' && linesAbove == 0;
     }
 
     public TableStart withTypes(Map<String, FoundType> found) {
         return new TableStart(separator, linesAbove, found);
+    }
+
+    /** Reads the result of {@link #toLayout}. */
+    public static TableStart ofLayout(Map<String, Object> layout) {
+        Map<String, FoundType> types = new HashMap<>();
+        layout.forEach((key, value) -> {
+            if (key.startsWith(TYPE_OF) && value instanceof String type) {
+                types.put(key.substring(TYPE_OF.length()), FoundType.parse(type));
+            }
+        });
+        if (layout.get(SEPARATOR) instanceof String separator && separator.length() == 1) {
+            return new TableStart(
+                    separator.charAt(0), layout.get(LINES_ABOVE) instanceof Number lines ? lines.intValue() : 0, types);
+        }
+        return PLAIN.withTypes(types);
+    }
+
+    /** Returns the entries for a source offset. */
+    public Map<String, Object> toLayout() {
+        Map<String, Object> layout = new HashMap<>();
+        if (!isPlain()) {
+            layout.put(SEPARATOR, String.valueOf(separator));
+            layout.put(LINES_ABOVE, (long) linesAbove);
+        }
+        types.forEach((column, type) -> layout.put(TYPE_OF + column, type.toString()));
+        return layout;
     }
 }

@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.connector.storage.text.WrittenTime;
 import dev.millrace.connector.values.TimeText;
 import dev.millrace.connector.values.Times;
 import dev.millrace.connector.values.ValueException;

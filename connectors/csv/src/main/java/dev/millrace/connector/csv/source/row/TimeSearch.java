@@ -1,5 +1,8 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.connector.storage.text.WrittenTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;

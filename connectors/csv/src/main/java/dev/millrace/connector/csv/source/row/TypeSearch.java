@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.connector.storage.text.NumberSymbols;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
+import dev.millrace.connector.storage.sink.row.Columns;
+import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.UnavailableValue;

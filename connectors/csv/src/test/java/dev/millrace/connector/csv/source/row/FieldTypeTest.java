@@ -3,6 +3,8 @@ package dev.millrace.connector.csv.source.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.NumberSymbols;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,9 @@ package dev.millrace.connector.csv.source.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.NumberSymbols;
+import dev.millrace.connector.storage.text.TimeFormat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

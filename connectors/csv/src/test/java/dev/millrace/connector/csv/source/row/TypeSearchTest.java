@@ -3,6 +3,8 @@ package dev.millrace.connector.csv.source.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.NumberSymbols;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;

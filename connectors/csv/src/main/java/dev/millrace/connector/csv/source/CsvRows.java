@@ -1,0 +1,115 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.storage.source.format.RecordShape;
+import dev.millrace.connector.storage.source.format.RowCursor;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a CSV file. */
+public final class CsvRows implements RowCursor {
+
+    private final FileTable table;
+    private final RowReader reader;
+    private final boolean endIsFinal;
+    private final ColumnWarnings warnings;
+    private final Map<String, Object> layout;
+    private @Nullable Row current;
+
+    CsvRows(FileTable table, RowReader reader, boolean endIsFinal, ColumnWarnings warnings) {
+        this.table = table;
+        this.reader = reader;
+        this.endIsFinal = endIsFinal;
+        this.warnings = warnings;
+        this.layout = table.start().toLayout();
+    }
+
+    public Schema valueSchema() {
+        return table.shape().valueSchema();
+    }
+
+    /** Returns the types that were found, by column. */
+    public Map<String, FoundType> types() {
+        return table.start().types();
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        current = reader.next(endIsFinal);
+        return current != null;
+    }
+
+    private Row row() {
+        return Objects.requireNonNull(current);
+    }
+
+    @Override
+    public Struct value() throws MalformedRowException {
+        if (row() instanceof Row.Parsed parsed) {
+            return table.shape().value(parsed.columns(), warnings);
+        }
+        throw new MalformedRowException(((Row.Malformed) row()).reason());
+    }
+
+    @Override
+    public RecordShape shape() {
+        return table.shape().record();
+    }
+
+    @Override
+    public long line() {
+        return row().line();
+    }
+
+    @Override
+    public long start() {
+        return row().offset();
+    }
+
+    @Override
+    public String text() {
+        return row().text();
+    }
+
+    @Override
+    public long crc() {
+        return reader.rowCrc();
+    }
+
+    @Override
+    public long recordBytes() {
+        return table.shape().recordBytes(row());
+    }
+
+    @Override
+    public long offset() {
+        return reader.offset();
+    }
+
+    @Override
+    public long linesBefore() {
+        return reader.linesBefore();
+    }
+
+    @Override
+    public Map<String, Object> layout() {
+        return layout;
+    }
+
+    /** Warns of the columns in which the rows that were read seem to distinguish null from empty text. */
+    @Override
+    public void close() {
+        reader.mixedEmptyColumns().stream()
+                .filter(table.shape()::canBeEmpty)
+                .forEach(column -> warnings.onMixedEmptyCells(
+                        table.header().columns().names().get(column)));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.millrace.connector.csv.source;
+
+import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.TableStart;
+import dev.millrace.connector.storage.source.config.InputFiles;
+import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.RowCursor;
+import dev.millrace.connector.storage.source.format.SourceFile;
+import dev.millrace.connector.storage.source.format.SourceFormat;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.Location;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the table in each CSV file. */
+public final class CsvSourceFormat implements SourceFormat {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CsvSourceFormat.class);
+
+    private final CsvSourceConfig config;
+    private final ColumnWarnings warnings;
+    private final TopicTypes types;
+    private final Set<String> checkedColumns = new LinkedHashSet<>();
+
+    public CsvSourceFormat(CsvSourceConfig config) {
+        this(config, new ColumnWarnings(LOG::warn));
+    }
+
+    public CsvSourceFormat(CsvSourceConfig config, ColumnWarnings warnings) {
+        this.config = config;
+        this.warnings = warnings;
+        this.types = TopicTypes.ofInput(config, new InputFiles(config.files(), Clock.systemUTC()), warnings);
+    }
+
+    @Override
+    public SourceConfig config() {
+        return config.files();
+    }
+
+    @Override
+    public String name() {
+        return "csv";
+    }
+
+    @Override
+    public void restore(Map<String, Object> layout) {
+        types.putAbsent(TableStart.ofLayout(layout).types());
+    }
+
+    @Override
+    public @Nullable CsvRows read(SourceFile file, @Nullable FilePosition position) throws IOException {
+        FileTable table = table(file, position == null ? null : TableStart.ofLayout(position.layout()), types);
+        if (table == null) {
+            return null;
+        }
+        types.putAll(table.start().types());
+        if (position == null || position.rows() == 0) {
+            logFindings(file.path(), table);
+        }
+        RowReader reader = position == null
+                ? table.header().rows(file.bytes(), config)
+                : table.header().rows(file.bytes(), config, position.offset(), position.line());
+        return new CsvRows(table, reader, file.endIsFinal(), warnings);
+    }
+
+    @Override
+    public @Nullable RowCursor reread(SourceFile file, Map<String, Object> layout) throws IOException {
+        FileTable table = table(file, TableStart.ofLayout(layout), TopicTypes.ofFirstRows());
+        return table == null
+                ? null
+                : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), warnings);
+    }
+
+    /** Returns a checksum of the header and the first row. */
+    @Override
+    public OptionalLong beginning(SourceFile file) {
+        return file.head().crcOfLines(config.header().isFirstRow() ? 2 : 1, !config().awaitsRows());
+    }
+
+    @Override
+    public void check(SourceFile file) throws IOException {
+        FileTable table = table(file, null, TopicTypes.ofFirstRows());
+        if (table != null) {
+            checkedColumns.addAll(new TreeSet<>(table.start().types().keySet()));
+        }
+    }
+
+    @Override
+    public void onAllChecked() {
+        config.requireFieldsAmong(List.copyOf(checkedColumns));
+    }
+
+    @Override
+    public boolean requiresFields() {
+        return config.requiresColumns();
+    }
+
+    private @Nullable FileTable table(SourceFile file, @Nullable TableStart known, TopicTypes topic)
+            throws IOException {
+        return FileTable.of(file.path(), file.bytes(), file.head(), config, known, topic);
+    }
+
+    /** Logs what was detected in the file. */
+    private void logFindings(Location path, FileTable table) {
+
+        table.numberSettings().forEach(warnings::onNumbersAsText);
+        boolean isPlain = table.start()
+                .withTypes(Map.of())
+                .equals(config.tableSearch(table.header().dialect().charset()).goOn(TableStart.PLAIN));
+        boolean hasOtherCharset =
+                !table.header().dialect().charset().equals(config.csvDialect().charset());
+        if (!isPlain || hasOtherCharset || table.header().columns().isNumbered()) {
+            char separator = table.start().separator();
+            LOG.info(
+                    "table found: file={} separator={} lines above={} charset={} columns={}",
+                    path,
+                    separator == '\t' ? "tab" : separator,
+                    table.start().linesAbove(),
+                    table.header().dialect().charset(),
+                    table.header().columns().names());
+        }
+        if (!table.start().types().isEmpty()) {
+            LOG.info(
+                    "types found: file={} types={}",
+                    path,
+                    new TreeMap<>(table.start().types()));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.values.SettingException;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.Config;
+import org.apache.kafka.connect.sink.SinkConnector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes records to files, each record once. */
+public abstract class FileSinkConnector extends SinkConnector {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSinkConnector.class);
+
+    static final String VERSION =
+            Objects.requireNonNullElse(FileSinkConnector.class.getPackage().getImplementationVersion(), "dev");
+
+    private Map<String, String> properties = Map.of();
+
+    /** Reads the settings of the format. */
+    protected abstract SinkFormat format(Map<String, String> settings);
+
+    /** Returns the setting at which a problem of the folder is shown. */
+    protected String outputSetting() {
+        return SinkSettings.OUTPUT_PATH;
+    }
+
+    @Override
+    public String version() {
+        return VERSION;
+    }
+
+    @Override
+    public Config validate(Map<String, String> settings) {
+        return SettingException.validate(config(), settings, all -> check(all, true));
+    }
+
+    /**
+     * Checks the settings. An unavailable store passes, since the tasks wait for it.
+     *
+     * @throws org.apache.kafka.common.config.ConfigException in one line, when one is wrong
+     */
+    @Override
+    public void start(Map<String, String> settings) {
+        check(settings, false);
+        properties = Map.copyOf(settings);
+    }
+
+    private void check(Map<String, String> settings, boolean needsStore) {
+        try (SinkConfig config = format(settings).config()) {
+            config.checkOutput();
+        } catch (IOException e) {
+            if (needsStore || !(e instanceof UnavailableException)) {
+                throw new SettingException(outputSetting(), e.toString());
+            }
+            LOG.warn("The output is not checked: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public List<Map<String, String>> taskConfigs(int maxTasks) {
+        return Collections.nCopies(maxTasks, properties);
+    }
+
+    @Override
+    public void stop() {}
+
+    /** Moves the offsets in the manifests, too. */
+    @Override
+    public boolean alterOffsets(Map<String, String> settings, Map<TopicPartition, Long> offsets) {
+        try (SinkConfig config = format(settings).config()) {
+            offsets.forEach((partition, offset) -> {
+                try {
+                    new ManifestFile(config, partition).reset(offset == null ? 0 : offset);
+                } catch (IOException e) {
+                    throw config.output().explain(e);
+                }
+            });
+        }
+        return true;
+    }
+}

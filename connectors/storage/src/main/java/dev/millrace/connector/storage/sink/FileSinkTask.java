@@ -1,0 +1,184 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.values.TopicIds;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTask;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes records to files. The worker commits the offsets of finished files only; after a crash, the manifests of the
+ * partitions tell where to go on.
+ */
+public abstract class FileSinkTask extends SinkTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSinkTask.class);
+
+    private static final long OUTAGE_PAUSE_MS = 5_000;
+
+    private final LongSupplier clockMs;
+    private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
+    private @Nullable TaskParts parts;
+
+    protected FileSinkTask() {
+        this(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    protected FileSinkTask(LongSupplier clockMs) {
+        this.clockMs = clockMs;
+    }
+
+    /** Reads the settings of the format. */
+    protected abstract SinkFormat format(Map<String, String> settings);
+
+    @Override
+    public String version() {
+        return FileSinkConnector.VERSION;
+    }
+
+    /** @throws ConnectException in one line, when the folder can't be used */
+    @Override
+    public void start(Map<String, String> settings) {
+        SinkFormat format = format(settings);
+        SinkConfig config = format.config();
+        var memory = new MemoryLimit(format.writerBytes()
+                + config.compression().writerBytes()
+                + config.output().stagingBytes());
+        parts = new TaskParts(
+                format,
+                UUID.randomUUID().toString(),
+                new RefusedRecords(context.errantRecordReporter()),
+                memory,
+                clockMs);
+        try {
+            config.output().create();
+        } catch (IOException e) {
+            throw explain(e);
+        }
+    }
+
+    private TaskParts parts() {
+        return Objects.requireNonNull(parts, "the task is not started");
+    }
+
+    private ConnectException explain(IOException failure) {
+        return parts().format().config().output().explain(failure);
+    }
+
+    @Override
+    public void open(Collection<TopicPartition> assigned) {
+
+        Map<String, String> topicIds = TopicIds.of(assigned, context);
+        for (TopicPartition partition : assigned) {
+            PartitionOutput files = parts().format().config().isTable(partition.topic())
+                    ? new TableFile(parts(), partition)
+                    : new PartitionFiles(parts(), partition);
+            long readFrom;
+            try {
+                readFrom = files.open(topicIds.get(partition.topic()));
+            } catch (IOException e) {
+                throw explain(e);
+            }
+            partitions.put(partition, files);
+            if (readFrom >= 0) {
+                context.offset(partition, readFrom);
+            }
+        }
+    }
+
+    /** @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable */
+    @Override
+    public void put(Collection<SinkRecord> records) {
+        MemoryLimit memory = parts().memory();
+        try {
+            for (SinkRecord record : records) {
+                memory.enforce(partitions.values());
+                memory.onTaken(files(record).add(record));
+            }
+            long waitMs = Long.MAX_VALUE;
+            for (PartitionOutput files : partitions.values()) {
+                waitMs = Math.min(waitMs, files.finishDue());
+            }
+            if (waitMs < Long.MAX_VALUE) {
+                context.timeout(waitMs); // Wakes the worker when the next file is due.
+            }
+        } catch (IOException e) {
+            context.timeout(OUTAGE_PAUSE_MS);
+            throw explain(e);
+        }
+    }
+
+    private PartitionOutput files(SinkRecord record) {
+        TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+        return Objects.requireNonNull(partitions.get(partition), "a record of a partition that is not open");
+    }
+
+    /**
+     * Finishes all open files. Millrace calls it at the end of a finite input; a commit calls {@link #preCommit} alone.
+     *
+     * @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable
+     */
+    @Override
+    public void flush(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        try {
+            for (PartitionOutput files : partitions.values()) {
+                files.finishOpen();
+            }
+        } catch (IOException e) {
+            throw explain(e);
+        }
+    }
+
+    @Override
+    public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
+        delivered.forEach((partition, offset) -> {
+            PartitionOutput files = partitions.get(partition);
+            if (files != null) {
+                pass(files, offset.offset());
+                long safe = files.committable(offset.offset());
+                committable.put(partition, safe == offset.offset() ? offset : new OffsetAndMetadata(safe));
+            }
+        });
+        return committable;
+    }
+
+    private static void pass(PartitionOutput files, long delivered) {
+        try {
+            files.passRecordsWithoutRow(delivered);
+        } catch (IOException e) {
+            LOG.debug("Offset stored with the next file", e);
+        }
+    }
+
+    @Override
+    public void close(Collection<TopicPartition> revoked) {
+        for (TopicPartition partition : revoked) {
+            PartitionOutput files = partitions.remove(partition);
+            if (files != null) {
+                files.close();
+            }
+        }
+    }
+
+    @Override
+    public void stop() {
+        close(new ArrayList<>(partitions.keySet()));
+        if (parts != null) {
+            parts.format().config().close();
+        }
+    }
+}

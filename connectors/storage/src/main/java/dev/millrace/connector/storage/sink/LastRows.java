@@ -1,0 +1,190 @@
+package dev.millrace.connector.storage.sink;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the last row of each key, in the order of the keys. Rows move from the memory to sorted runs on the disk, so they may
+ * exceed the memory. A call that fails changes nothing.
+ */
+final class LastRows implements Closeable {
+
+    /** More runs are merged into one, which also drops their replaced rows. */
+    private static final int RUNS_MAX = 16;
+
+    /** The memory of a row without the bytes of its key and text. */
+    private static final int ROW_BYTES = 96;
+
+    private static final Comparator<Entry> BY_KEY = (one, other) -> Arrays.compareUnsigned(one.key, other.key);
+
+    /** A printed row and the number of its cells. Without cells, it deletes the key's row. */
+    static final class Entry {
+        final byte[] key;
+        final byte[] text;
+        final int cells;
+
+        Entry(byte[] key, byte[] text, int cells) {
+            this.key = key;
+            this.text = text;
+            this.cells = cells;
+        }
+    }
+
+    interface Visitor {
+        void visit(Entry row) throws IOException;
+    }
+
+    private interface Cursor {
+        @Nullable
+        Entry next() throws IOException;
+    }
+
+    /** @param age 0 for the newest rows */
+    private record Head(Entry row, int age, Cursor rest) {}
+
+    private record Run(FileChannel file, long rows) {}
+
+    private final Path folder;
+    private final NavigableSet<Entry> recent = new TreeSet<>(BY_KEY);
+    /** The newest is first. */
+    private final List<Run> runs = new ArrayList<>();
+
+    private long heldBytes;
+
+    /** @param folder takes the runs, which the system deletes also after a crash */
+    LastRows(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Adds or replaces a row, and returns its memory. */
+    long put(Entry row) {
+        Entry replaced = recent.ceiling(row);
+        if (replaced != null && BY_KEY.compare(replaced, row) == 0) {
+            recent.remove(replaced);
+            heldBytes -= bytes(replaced);
+        }
+        recent.add(row);
+        heldBytes += bytes(row);
+        return bytes(row);
+    }
+
+    private static long bytes(Entry row) {
+        return (long) ROW_BYTES + row.key.length + row.text.length;
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    /** Visits the rows that are not deleted. */
+    void forEach(Visitor visitor) throws IOException {
+        merge(runs, row -> {
+            if (row.cells > 0) {
+                visitor.visit(row);
+            }
+        });
+    }
+
+    /** Moves the rows in memory to the disk. */
+    void spill() throws IOException {
+        List<Run> merged = runs.size() < RUNS_MAX ? List.of() : List.copyOf(runs);
+        runs.add(0, write(merged));
+        runs.removeAll(merged);
+        recent.clear();
+        heldBytes = 0;
+        close(merged);
+    }
+
+    private Run write(List<Run> merged) throws IOException {
+        FileChannel file = Spool.newScratchFile(folder);
+        try {
+            var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
+            long rows = merge(merged, row -> {
+                out.writeInt(row.key.length);
+                out.write(row.key);
+                out.writeInt(row.text.length);
+                out.write(row.text);
+                out.writeInt(row.cells);
+            });
+            out.flush();
+            return new Run(file, rows);
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Visits the newest entry of each key in the memory and in these runs, and returns their number. */
+    private long merge(List<Run> older, Visitor visitor) throws IOException {
+        var heads =
+                new PriorityQueue<Head>(Comparator.comparing(Head::row, BY_KEY).thenComparingInt(Head::age));
+        Iterator<Entry> inMemory = recent.iterator();
+        advance(() -> inMemory.hasNext() ? inMemory.next() : null, 0, heads);
+        for (int i = 0; i < older.size(); i++) {
+            advance(new RunCursor(older.get(i)), i + 1, heads);
+        }
+        long visited = 0;
+        Entry last = null;
+        for (Head head = heads.poll(); head != null; head = heads.poll()) {
+            if (last == null || BY_KEY.compare(last, head.row()) != 0) {
+                last = head.row();
+                visitor.visit(last);
+                visited++;
+            }
+            advance(head.rest(), head.age(), heads);
+        }
+        return visited;
+    }
+
+    private static void advance(Cursor cursor, int age, PriorityQueue<Head> heads) throws IOException {
+        Entry row = cursor.next();
+        if (row != null) {
+            heads.add(new Head(row, age, cursor));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        close(runs);
+    }
+
+    private static void close(List<Run> unused) throws IOException {
+        for (Run run : unused) {
+            run.file().close();
+        }
+    }
+
+    private static final class RunCursor implements Cursor {
+        private final DataInputStream in;
+        private long remaining;
+
+        RunCursor(Run run) throws IOException {
+            in = new DataInputStream(
+                    new BufferedInputStream(Channels.newInputStream(run.file().position(0))));
+            remaining = run.rows();
+        }
+
+        @Override
+        public @Nullable Entry next() throws IOException {
+            return remaining-- > 0
+                    ? new Entry(in.readNBytes(in.readInt()), in.readNBytes(in.readInt()), in.readInt())
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.sink.row.PathSegment;
+import dev.millrace.connector.storage.store.FencedException;
+import dev.millrace.connector.storage.store.LostFileException;
+import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.storage.store.OutputStore;
+import dev.millrace.connector.storage.store.PartitionStore;
+import dev.millrace.connector.storage.store.StagedFile;
+import java.io.IOException;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes the {@link Manifest} of a topic partition. Only its owner commits: a task that has lost the partition without noticing it
+ * can finish no file. Each call can be repeated after a failure.
+ */
+final class ManifestFile {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ManifestFile.class);
+
+    interface Claim {
+        void run() throws IOException;
+    }
+
+    private final OutputStore output;
+    private final TopicPartition partition;
+    private final boolean isTable;
+    private final String name;
+    private final PartitionStore store;
+
+    ManifestFile(SinkConfig config, TopicPartition partition) {
+        this.output = config.output();
+        this.partition = partition;
+        this.isTable = config.isTable(partition.topic());
+        this.name = config.manifestFolder() + "/" + PathSegment.of(partition.topic()) + "-" + partition.partition()
+                + ".properties";
+        this.store = output.partition(name, config.connector(), partition);
+    }
+
+    StagedFile stage(String target) {
+        return store.stage(target);
+    }
+
+    /** Returns {@link Manifest#EMPTY} when nothing of the partition has been written. */
+    Manifest read() throws IOException {
+        try {
+            return store.read();
+        } catch (IllegalArgumentException e) {
+            throw new ConnectException(output.folder().resolve(name) + " is damaged (" + e.getMessage()
+                    + "); delete it, and the connector goes on at its committed offset");
+        }
+    }
+
+    /** Leaves a claim for later when the disk is full or the store unavailable: a task that opens its partitions can't wait. */
+    void unlessTransient(Claim claim) throws IOException {
+        try {
+            claim.run();
+        } catch (IOException e) {
+            if (!output.isTransient(e)) {
+                throw e;
+            }
+            LOG.warn("Partition taken over later: partition={} error={}", partition, e.getMessage());
+        }
+    }
+
+    /**
+     * Takes the partition over, and publishes the files of the last manifest. A topic that was created again is written from its beginning.
+     *
+     * @param replaces whether the replaceable files of the earlier topic are deleted then
+     */
+    Manifest claim(String owner, @Nullable String topicId, boolean replaces) throws IOException {
+        return store.locked(() -> {
+            Manifest last = read();
+            store.publish(last);
+            if (last.isOfOtherTopic(topicId)) {
+                store.write(last.ownedBy(
+                        owner, last.topicId())); // Stores that they are published, so that none counts as lost.
+                output.forEach(
+                        replaces ? last.replaceable() : List.of(),
+                        file -> output.folder().resolve(file).deleteIfExists());
+                last = Manifest.EMPTY;
+            }
+            Manifest mine = last.ownedBy(owner, topicId);
+            store.write(mine);
+            store.tidy();
+            return mine;
+        });
+    }
+
+    /**
+     * Finishes files: after this, they have their final names.
+     *
+     * @throws ConnectException when another task has the partition, or a file of that name exists
+     */
+    void replace(Manifest last, Manifest next) throws IOException {
+        store.locked(() -> {
+            Manifest stored = read();
+            if (!stored.owner().equals(last.owner())) {
+                throw new FencedException(partition, output.folder());
+            }
+            if (!stored.equals(next)) {
+                output.forEach(next.moves(), move -> {
+                    requireOwn(move.target(), last);
+                    store.requireStaged(move);
+                });
+                store.write(next);
+            }
+            store.publish(next);
+            store.tidy();
+            return next;
+        });
+    }
+
+    /** Sets the offset to continue at. */
+    void reset(long offset) throws IOException {
+        store.locked(() -> {
+            try {
+                store.publish(read());
+            } catch (LostFileException e) {
+                LOG.info("The new offset replaces a manifest with a missing file: partition={}", partition, e);
+            }
+            Manifest reset = new Manifest("", null, offset, null, List.of(), List.of());
+            store.write(reset);
+            store.tidy();
+            return reset;
+        });
+    }
+
+    /** Deletes the staged files, unless they have been committed since this manifest, or another task has the partition. */
+    void discardStaged(Manifest last) throws IOException {
+        store.locked(() -> {
+            if (read().equals(last)) {
+                store.discardStaged();
+            }
+            return last;
+        });
+    }
+
+    /** @throws ConnectException when the file exists, unless it is a table that gets a new version */
+    void requireOwn(String target, Manifest last) throws IOException {
+        if (!isTable || last.moves().stream().noneMatch(move -> move.target().equals(target))) {
+            requireFree(target);
+        }
+    }
+
+    /** @throws ConnectException when the file exists */
+    void requireFree(String target) throws IOException {
+        if (output.exists(target)) {
+            throw new ConnectException(output.folder().resolve(target)
+                    + " exists and is not replaced: move it away, or choose another name or folder");
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.storage.store.Manifest;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a row for each record of a topic partition. All of its open files are finished together, so that one offset tells which
+ * records are in finished files.
+ */
+final class PartitionFiles implements PartitionOutput {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
+
+    /** The memory of a group's entry without its columns. */
+    private static final int GROUP_BYTES = 1 << 10;
+    /** Records without a row that may be read again after a restart, before their offset is stored. */
+    private static final long READ_AGAIN_MAX = 100_000;
+
+    private final SinkConfig config;
+    private final TopicPartition partition;
+    private final String owner;
+    private final ManifestFile manifests;
+    private final RefusedRecords refused;
+    private final LongSupplier clockMs;
+    private final RollLimits limits;
+
+    private final SinkFormat format;
+    private final OpenFiles open;
+
+    private final Map<String, RowEncoder> encoders = new HashMap<>();
+    private long columnBytes;
+
+    /** The size of all rows so far. */
+    private long rowBytes;
+
+    /** The last time at which {@link #finishDue} found new records, and the offset after them. */
+    private long activeMs;
+
+    private long activeNext;
+
+    private Manifest manifest = Manifest.EMPTY;
+    private @Nullable String topicId;
+    private boolean isClaimed;
+    private boolean hasReachedManifest;
+    private long readFrom = -1;
+    private boolean isFinishing;
+
+    /** The offset after the last record that was taken. */
+    private long next;
+
+    private @Nullable Long lastTimestamp;
+    /** The offset of the first record in the open files, and the time of its arrival. */
+    private long firstOpen;
+
+    private long openedMs;
+
+    private @Nullable String lastTopic;
+    private String lastGroup = "";
+
+    PartitionFiles(TaskParts task, TopicPartition partition) {
+        this.format = task.format();
+        this.config = format.config();
+        this.partition = partition;
+        this.owner = task.owner();
+        this.refused = task.refused();
+        this.clockMs = task.clockMs();
+        this.limits = config.rollLimits();
+        this.manifests = new ManifestFile(config, partition);
+        this.open = new OpenFiles(config, manifests, task.memory());
+    }
+
+    /** Continues after the finished files. Without the manifest, reading begins at the committed offset, which is no later. */
+    @Override
+    public long open(@Nullable String id) throws IOException {
+        topicId = id;
+        manifests.unlessTransient(() -> {
+            Manifest stored = manifests.read();
+            manifest = stored.isOfOtherTopic(id) ? Manifest.EMPTY : stored;
+            next = manifest.next();
+            claim();
+        });
+        readFrom = next == 0 ? -1 : manifest.readFrom();
+        return readFrom;
+    }
+
+    private void claim() throws IOException {
+        if (!isClaimed) {
+            manifest = manifests.claim(owner, topicId, config.replacesFiles());
+            next = manifest.next();
+            lastTimestamp = manifest.timestamp();
+            isClaimed = true;
+        }
+    }
+
+    @Override
+    public long add(SinkRecord record) throws IOException {
+        claim();
+        if (isFinishing) {
+            finish();
+        }
+        if (!hasReachedManifest) {
+            requireSameTopic(record);
+            hasReachedManifest = record.originalKafkaOffset() >= manifest.next() - 1;
+        }
+        if (record.originalKafkaOffset() < next) {
+            return 0;
+        }
+        long bytesBefore = heldBytes() + rowBytes;
+        OutputFile file = null;
+        try {
+            file = write(record);
+        } catch (RecordException e) {
+            refused.refuse(record, e.reason());
+        }
+        next = record.originalKafkaOffset() + 1;
+        lastTimestamp = record.timestamp();
+        long takenBytes = Math.max(0, heldBytes() + rowBytes - bytesBefore);
+        if (file != null && limits.isFull(file)) {
+            finish();
+        }
+        return takenBytes;
+    }
+
+    /** A deleted and recreated topic has other records at the known offsets. Skipping them would lose them silently. */
+    private void requireSameTopic(SinkRecord first) {
+        long offset = first.originalKafkaOffset();
+        boolean isLast = offset == manifest.next() - 1;
+        if (offset < readFrom
+                || (isLast
+                        && manifest.timestamp() != null
+                        && !Objects.equals(first.timestamp(), manifest.timestamp()))) {
+            throw new ConnectException(partition + " is not the one whose records up to offset "
+                    + (manifest.next() - 1) + " are in " + config.output().folder()
+                    + ": the topic was deleted and created again. To write its records, move the old files away, stop the"
+                    + " connector, reset its offsets (DELETE /connectors/" + config.connector()
+                    + "/offsets) and resume it");
+        }
+    }
+
+    private @Nullable OutputFile write(SinkRecord record) throws IOException, RecordException {
+        if (record.value() == null && config.nullValues() != SinkConfig.NullValues.WRITE) {
+            if (config.nullValues() == SinkConfig.NullValues.FAIL) {
+                throw new RecordException("the record has no value; behavior.on.null.values can be ignore or write");
+            }
+            return null;
+        }
+        String group = group(record);
+        RowEncoder encoder = encoders.computeIfAbsent(
+                format.hasColumnsPerFile() ? group : record.topic(), name -> format.newEncoder(false));
+        long knownBytes = encoder.heldBytes();
+        byte[] row = encoder.encode(record, config.recordColumns());
+        columnBytes += encoder.heldBytes() - knownBytes;
+        OutputFile file = fileFor(group, record, encoder.layout());
+        file.write(row);
+        rowBytes += row.length;
+        return file;
+    }
+
+    private String group(SinkRecord record) throws RecordException {
+        if (config.fileName().dependsOnRecord() || !record.topic().equals(lastTopic)) {
+            lastGroup = config.fileName().group(record);
+            lastTopic = record.topic();
+        }
+        return lastGroup;
+    }
+
+    private OutputFile fileFor(String group, SinkRecord record, FileLayout layout) throws IOException, RecordException {
+        OutputFile file = open.get(group);
+        if (file != null && file.layout().equals(layout)) {
+            return file;
+        }
+        if (file != null) {
+            finish();
+        }
+        if (open.isEmpty()) {
+            firstOpen = record.originalKafkaOffset();
+            openedMs = clockMs.getAsLong();
+        }
+        return open.create(group, record, layout, manifest);
+    }
+
+    @Override
+    public long finishDue() throws IOException {
+        if (open.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long nowMs = clockMs.getAsLong();
+        if (next != activeNext) {
+            activeNext = next;
+            activeMs = nowMs;
+        }
+        long remainingMs = limits.remainingMs(openedMs, activeMs, nowMs);
+        if (!isFinishing && remainingMs > 0) {
+            return remainingMs;
+        }
+        finish();
+        return Long.MAX_VALUE;
+    }
+
+    /** Estimates the memory of the open files without their buffers, and of the known columns. */
+    @Override
+    public long heldBytes() {
+        return open.heldBytes() + (long) encoders.size() * GROUP_BYTES + columnBytes;
+    }
+
+    @Override
+    public void releaseBuffers() throws IOException {
+        open.releaseBuffers();
+    }
+
+    @Override
+    public long spooledBytes() {
+        return open.spooledBytes();
+    }
+
+    /** Finishes the open files, and forgets their columns. */
+    @Override
+    public void releaseAll() throws IOException {
+        finishOpen();
+        encoders.clear();
+        columnBytes = 0;
+    }
+
+    @Override
+    public void finishOpen() throws IOException {
+        if (!open.isEmpty()) {
+            finish();
+        }
+    }
+
+    private void finish() throws IOException {
+        isFinishing = true;
+
+        Manifest finished = manifest.followedBy(next, lastTimestamp, open.complete(), config.replacesFiles());
+        manifests.replace(manifest, finished);
+        manifest = finished;
+        isFinishing = false;
+        open.clear();
+    }
+
+    @Override
+    public long committable(long delivered) {
+        return open.isEmpty() ? delivered : firstOpen;
+    }
+
+    @Override
+    public void passRecordsWithoutRow(long delivered) throws IOException {
+        boolean isFarBehind = delivered - manifest.next() > READ_AGAIN_MAX;
+        if (isClaimed && open.isEmpty() && (next > manifest.next() || isFarBehind)) {
+            lastTimestamp = delivered > next ? null : lastTimestamp;
+            next = Math.max(next, delivered);
+            Manifest passed = manifest.followedBy(next, lastTimestamp, List.of(), false);
+            manifests.replace(manifest, passed);
+            manifest = passed;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            finishOpen();
+        } catch (IOException | ConnectException e) {
+            LOG.warn(
+                    "Files given up, their records will be read again: partition={} error={}", partition, e.toString());
+            open.giveUp(manifest);
+        }
+    }
+}

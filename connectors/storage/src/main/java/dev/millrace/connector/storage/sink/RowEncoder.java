@@ -1,0 +1,20 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.RecordException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Converts records to rows, and owns the columns that they have had. One thread at a time. */
+public interface RowEncoder {
+
+    /** Returns a record's row. A refused record changes nothing. */
+    byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException;
+
+    /** Returns the layout of a file for the last row. Another layout begins another file. */
+    FileLayout layout();
+
+    /** Estimates the memory of the columns. */
+    default long heldBytes() {
+        return 0;
+    }
+}

@@ -1,0 +1,218 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.Compression;
+import dev.millrace.connector.storage.Stores;
+import dev.millrace.connector.storage.sink.row.FileNameTemplate;
+import dev.millrace.connector.storage.sink.row.PartitionFolders;
+import dev.millrace.connector.storage.sink.row.PathSegment;
+import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.TimeFolders;
+import dev.millrace.connector.storage.store.OutputStore;
+import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.values.ValueText;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.common.config.AbstractConfig;
+
+/** The settings that all file sinks have, typed and checked against each other. Owns the connection to the store. */
+public final class SinkConfig implements AutoCloseable {
+
+    /** The reaction to a record without a value. */
+    enum NullValues {
+        FAIL,
+        IGNORE,
+        WRITE
+    }
+
+    private final AbstractConfig settings;
+    private final String connector;
+    private final String manifestFolder;
+    private final Stores stores;
+    private final OutputStore output;
+    private final ZoneId zone;
+    private final FileNameTemplate fileName;
+    private final RecordColumns columns;
+
+    /** Reads the settings of a sink that keeps its manifests in {@code .file-sink}. */
+    public SinkConfig(AbstractConfig settings) {
+        this(settings, ".file-sink", new Stores(settings));
+    }
+
+    /**
+     * @param stateFolder the name of a hidden folder in the output, for the manifests of all connectors
+     * @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy
+     */
+    public SinkConfig(AbstractConfig settings, String stateFolder, Stores stores) {
+        this.settings = settings;
+        connector = Objects.toString(settings.originals().get("name"), stateFolder.substring(1));
+        manifestFolder = stateFolder + "/" + PathSegment.of(connector);
+        this.stores = stores;
+        output = stores.output(SinkSettings.OUTPUT_PATH, settings.getString(SinkSettings.OUTPUT_PATH));
+        zone = parseZone();
+        fileName = fileName(settings.originals());
+        columns = columns();
+        if (fileName.dependsOnRecord()
+                && !settings.getList(SinkSettings.TABLE_TOPICS).isEmpty()) {
+            throw new SettingException(
+                    SinkSettings.FILE_NAME,
+                    "a topic in table.topics has one file: remove {{timestamp}} and {{field}} and the folders by time or field, or empty table.topics");
+        }
+        if (nullValues() == NullValues.WRITE
+                && settings.getList(SinkSettings.PARTS).equals(List.of("value"))) {
+            throw new SettingException(
+                    SinkSettings.NULL_VALUES,
+                    "write needs more than the value in format.output.fields, such as key,value");
+        }
+    }
+
+    /**
+     * Checks the folder. Refuses the one file of a template if it exists, and this connector has never written to the folder.
+     *
+     * @throws SettingException for that file
+     */
+    void checkOutput() throws IOException {
+        output.check();
+        Optional<String> file = fileName.fixedName();
+        if (file.isPresent()
+                && output.exists(file.get())
+                && !output.folder().resolve(manifestFolder).isFolder()) {
+            throw new SettingException(
+                    SinkSettings.FILE_NAME,
+                    output.folder().resolve(file.get())
+                            + " exists and is not replaced: move it away, or choose another name");
+        }
+    }
+
+    private PartitionFolders folders() {
+        String pattern = settings.getString(SinkSettings.PATH_FORMAT);
+        try {
+            TimeFolders time = pattern.isEmpty()
+                    ? null
+                    : new TimeFolders(pattern, zone, settings.getLong(SinkSettings.DURATION_MS), timeSource());
+            return new PartitionFolders(settings.getList(SinkSettings.FOLDER_FIELDS), ValueText.plain(zone), time);
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(
+                    SinkSettings.PATH_FORMAT, e.getMessage() + "; put text in single quotes, as in 'day'=YYYY-MM-dd");
+        }
+    }
+
+    private TimeFolders.Source timeSource() {
+        String field = settings.getString(SinkSettings.TIME_FIELD);
+        return switch (Objects.requireNonNullElse(
+                settings.getString(SinkSettings.TIME_EXTRACTOR), field == null ? "Record" : "RecordField")) {
+            case "Record" -> TimeFolders::recordTime;
+            case "RecordField" -> TimeFolders.fieldTime(Objects.requireNonNullElse(field, "timestamp"), zone);
+            case "Wallclock" -> record -> System.currentTimeMillis();
+            default ->
+                throw new SettingException(SinkSettings.TIME_EXTRACTOR, "choose Record, RecordField or Wallclock");
+        };
+    }
+
+    private String choice(String setting) {
+        return settings.getString(setting).toUpperCase(Locale.ROOT);
+    }
+
+    private ZoneId parseZone() {
+        String zone = settings.getString(SinkSettings.TIMEZONE);
+        try {
+            return ZoneId.of(zone);
+        } catch (DateTimeException e) {
+            throw new SettingException(
+                    SinkSettings.TIMEZONE, "no time zone '" + zone + "'; expected UTC, Europe/Berlin or +02:00");
+        }
+    }
+
+    private FileNameTemplate fileName(Map<String, Object> properties) {
+        FileNameTemplate template;
+        try {
+            template = new FileNameTemplate(settings.getString(SinkSettings.FILE_NAME), zone, folders());
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(SinkSettings.FILE_NAME, String.valueOf(e.getMessage()));
+        }
+        String topics = Objects.toString(properties.get("topics"), "");
+        if (!template.namesTopic() && (topics.contains(",") || properties.containsKey("topics.regex"))) {
+            throw new SettingException(SinkSettings.FILE_NAME, "add {{topic}}, as there is more than one");
+        }
+        return template;
+    }
+
+    private RecordColumns columns() {
+        List<String> parts = settings.getList(SinkSettings.PARTS);
+        if (parts.isEmpty()) {
+            throw new SettingException(SinkSettings.PARTS, "name at least one of " + RecordColumns.PARTS);
+        }
+        try {
+            return new RecordColumns(
+                    parts,
+                    settings.getList(SinkSettings.FIELDS),
+                    choice(SinkSettings.NESTED).equals("FLATTEN"));
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(SinkSettings.PARTS, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the connector's name. */
+    String connector() {
+        return connector;
+    }
+
+    FileNameTemplate fileName() {
+        return fileName;
+    }
+
+    /** Returns whether finished files give way to those of a new topic. */
+    boolean replacesFiles() {
+        return settings.getBoolean(SinkSettings.REPLACE);
+    }
+
+    boolean isTable(String topic) {
+        return settings.getList(SinkSettings.TABLE_TOPICS).contains(topic);
+    }
+
+    public RecordColumns recordColumns() {
+        return columns;
+    }
+
+    NullValues nullValues() {
+        return NullValues.valueOf(choice(SinkSettings.NULL_VALUES));
+    }
+
+    public ZoneId zone() {
+        return zone;
+    }
+
+    OutputStore output() {
+        return output;
+    }
+
+    /** Returns the folder of this connector's manifests, relative to the output. */
+    String manifestFolder() {
+        return manifestFolder;
+    }
+
+    Compression compression() {
+        return settings.typeOf(SinkSettings.COMPRESSION) == null
+                ? Compression.NONE
+                : Compression.valueOf(choice(SinkSettings.COMPRESSION));
+    }
+
+    RollLimits rollLimits() {
+        long bytes = settings.getLong(SinkSettings.MAX_BYTES);
+        return new RollLimits(
+                settings.getLong(SinkSettings.MAX_RECORDS),
+                bytes == 0 ? output.fileBytesMax() : Math.min(bytes, output.fileBytesMax()),
+                settings.getLong(SinkSettings.ROTATE_MS),
+                settings.getLong(SinkSettings.IDLE_MS));
+    }
+
+    @Override
+    public void close() {
+        stores.close();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.millrace.connector.storage.sink;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the rows of many files in one local file, which the system deletes also after a crash. Any thread may read. */
+final class Spool {
+
+    private static final int CHUNK_ENTRY_BYTES = 32;
+
+    record Chunk(long position, int length) {}
+
+    private final Path folder;
+    private @Nullable FileChannel file;
+    private long size;
+    private long chunks;
+
+    Spool(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Opens a file that has no name while it is in use, where the system allows that. */
+    static FileChannel newScratchFile(Path folder) throws IOException {
+        return FileChannel.open(
+                Files.createTempFile(folder, ".", ".rows"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /** Adds all bytes or none. */
+    Chunk append(ByteBuffer bytes) throws IOException {
+        if (file == null) {
+            file = newScratchFile(folder);
+        }
+        ByteBuffer rest = bytes.slice();
+        while (rest.hasRemaining()) {
+            file.write(rest, size + rest.position());
+        }
+        var chunk = new Chunk(size, bytes.remaining());
+        bytes.position(bytes.limit());
+        size += chunk.length();
+        chunks++;
+        return chunk;
+    }
+
+    ByteBuffer read(Chunk chunk) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(chunk.length());
+        while (bytes.hasRemaining()) {
+            if (Objects.requireNonNull(file).read(bytes, chunk.position() + bytes.position()) < 0) {
+                throw new EOFException("the rows in " + folder + " are incomplete");
+            }
+        }
+        return bytes.flip();
+    }
+
+    long size() {
+        return size;
+    }
+
+    /** Estimates the memory of all chunks' entries. */
+    long heldBytes() {
+        return chunks * CHUNK_ENTRY_BYTES;
+    }
+
+    void clear() throws IOException {
+        try (FileChannel full = file) {
+            file = null;
+            size = 0;
+            chunks = 0;
+        }
+    }
+}

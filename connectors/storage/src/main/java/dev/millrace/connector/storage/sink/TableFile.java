@@ -1,0 +1,206 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.storage.sink.row.SortKey;
+import dev.millrace.connector.storage.store.Manifest;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one file with the last row of each key in a topic partition. Each start reads the partition from its beginning, and
+ * each new version of the file replaces the one before in one step.
+ */
+final class TableFile implements PartitionOutput {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableFile.class);
+
+    private static final long NONE = -1;
+    private static final byte[] NO_TEXT = {};
+
+    private final SinkConfig config;
+    private final TopicPartition partition;
+    private final String owner;
+    private final RefusedRecords refused;
+    private final RowEncoder encoder;
+    private final LongSupplier clockMs;
+    private final ManifestFile manifests;
+    private final LastRows rows;
+
+    /** The first row decides both. */
+    private @Nullable RecordColumns layout;
+
+    private @Nullable String target;
+
+    private Manifest manifest = Manifest.EMPTY;
+    /** The manifest of a complete file that may lack its final name. */
+    private @Nullable Manifest finishing;
+
+    private @Nullable String topicId;
+    private boolean isClaimed;
+
+    /** The offset after the last record that was taken. */
+    private long next;
+    /** The offset of the first record that the file lacks, and the time of its arrival. */
+    private long firstOpen = NONE;
+
+    private long openedMs;
+    /** The last time at which {@link #finishDue} found new records, and the offset after them. */
+    private long activeMs;
+
+    private long activeNext;
+
+    TableFile(TaskParts task, TopicPartition partition) {
+        this.config = task.format().config();
+        this.partition = partition;
+        this.owner = task.owner();
+        this.refused = task.refused();
+        this.encoder = task.format().newEncoder(true);
+        this.clockMs = task.clockMs();
+        this.manifests = new ManifestFile(config, partition);
+        this.rows = new LastRows(config.output().scratchFolder());
+    }
+
+    @Override
+    public long open(@Nullable String id) throws IOException {
+        topicId = id;
+        manifests.unlessTransient(this::claim);
+        return 0;
+    }
+
+    private void claim() throws IOException {
+        if (!isClaimed) {
+            manifest = manifests.claim(owner, topicId, true);
+            isClaimed = true;
+        }
+    }
+
+    @Override
+    public long add(SinkRecord record) throws IOException {
+        claim();
+        long offset = record.originalKafkaOffset();
+        if (offset < next) {
+            return 0;
+        }
+        long takenBytes = 0;
+        try {
+            takenBytes = rows.put(entry(record));
+        } catch (RecordException e) {
+            if (offset >= manifest.next()) { // An earlier task has set the others aside.
+                refused.refuse(record, e.reason());
+            }
+        }
+        if (firstOpen == NONE) {
+            firstOpen = offset;
+            openedMs = clockMs.getAsLong();
+        }
+        next = offset + 1;
+        return takenBytes;
+    }
+
+    private LastRows.Entry entry(SinkRecord record) throws RecordException {
+        byte[] key = SortKey.of(record);
+        if (target == null) {
+            target = config.compression().fileName(config.fileName().onlyName(record));
+        }
+        if (record.value() == null) {
+            return new LastRows.Entry(key, NO_TEXT, 0);
+        }
+        if (layout == null) {
+            layout = config.recordColumns().withKeyOf(record);
+        }
+        return new LastRows.Entry(
+                key, encoder.encode(record, layout), encoder.layout().width());
+    }
+
+    /** Returns whether the file has later records than this task has read. */
+    private boolean isCatchingUp() {
+        return next < manifest.next();
+    }
+
+    @Override
+    public long finishDue() throws IOException {
+        if (firstOpen == NONE) {
+            return Long.MAX_VALUE;
+        }
+        long nowMs = clockMs.getAsLong();
+        if (next != activeNext) {
+            activeNext = next;
+            activeMs = nowMs;
+            openedMs = isCatchingUp() ? nowMs : openedMs;
+        }
+        long remainingMs = config.rollLimits().remainingMs(openedMs, activeMs, nowMs);
+        if (remainingMs > 0) {
+            return remainingMs;
+        }
+        finishOpen();
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void finishOpen() throws IOException {
+        if (finishing != null) {
+            publish(finishing);
+        }
+        if (firstOpen != NONE && target != null) {
+            publish(new Manifest(owner, topicId, next, null, List.of(write(target)), List.of(target)));
+        }
+        firstOpen = NONE;
+    }
+
+    private Manifest.Move write(String name) throws IOException {
+        manifests.requireOwn(name, manifest);
+        OutputFile file = new StreamedFile(manifests.stage(name), encoder.layout(), config.compression());
+        try {
+            rows.forEach(last -> file.write(file.layout().padded(last.text, last.cells)));
+            return file.complete();
+        } catch (IOException e) {
+            file.abandon();
+            manifests.discardStaged(manifest);
+            throw e;
+        }
+    }
+
+    private void publish(Manifest finished) throws IOException {
+        finishing = finished;
+        manifests.replace(manifest, finished);
+        manifest = finished;
+        finishing = null;
+    }
+
+    @Override
+    public long committable(long delivered) {
+        return firstOpen == NONE ? delivered : firstOpen;
+    }
+
+    @Override
+    public long heldBytes() {
+        return rows.heldBytes();
+    }
+
+    @Override
+    public void releaseAll() throws IOException {
+        rows.spill();
+    }
+
+    @Override
+    public void close() {
+        try (rows) {
+            if (!isCatchingUp()) {
+                finishOpen();
+            }
+        } catch (IOException | ConnectException e) {
+            LOG.warn(
+                    "File not replaced, its records will be read again: partition={} error={}",
+                    partition,
+                    e.toString());
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.millrace.connector.storage.sink.row;
+
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import dev.millrace.connector.values.ValueType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Splits records into columns. Immutable. */
+public final class RecordColumns {
+
+    /** The parts of a record that the setting accepts. */
+    public static final String PARTS = "value, key, headers, headers.NAME, topic, partition, offset, timestamp";
+
+    private static final String HEADER_PREFIX = "headers.";
+
+    /** Puts one part of a record into the row. */
+    private interface Part {
+        void read(SinkRecord record, Row row) throws RecordException;
+    }
+
+    private final List<Part> parts = new ArrayList<>();
+    private final List<String> partNames;
+    private final List<String> valueFields;
+    private final boolean flattens;
+
+    /**
+     * @param partNames in the order of the columns
+     * @param valueFields the fields of the value to write, in order; empty for all
+     * @param flattens whether nested fields have columns of their own, such as {@code address.city}
+     * @throws IllegalArgumentException for an unknown part
+     */
+    public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens) {
+        this.valueFields = valueFields.stream().distinct().toList();
+        this.flattens = flattens;
+        this.partNames = partNames;
+        partNames.stream().distinct().forEach(name -> parts.add(part(name)));
+    }
+
+    /**
+     * Returns the columns for the rows of a table: those parts of the key come first that the first row's value does not repeat. Columns
+     * that the settings name stay as they are.
+     */
+    public RecordColumns withKeyOf(SinkRecord first) {
+        if (!partNames.equals(List.of("value")) || !valueFields.isEmpty()) {
+            return this;
+        }
+        Map<String, @Nullable Object> value = fieldsOf(first.value());
+        var columns = new RecordColumns(partNames, valueFields, flattens);
+        if (hasFields(first.key())) {
+            List<String> lacking = fieldsOf(first.key()).keySet().stream()
+                    .filter(name -> !value.containsKey(name))
+                    .toList();
+            columns.parts.add(0, (record, row) -> readNamed(lacking, record.key(), row));
+        } else {
+            String field = KeyColumn.repeatedIn(value, first.key());
+            columns.parts.add(0, field == null ? this::readKey : (record, row) -> requireKeyIn(field, record));
+        }
+        return columns;
+    }
+
+    private static void requireKeyIn(String name, SinkRecord record) throws RecordException {
+        SchemaAndValue field = Fields.find(record.value(), name);
+        if (field == null || !String.valueOf(field.value()).equals(String.valueOf(record.key()))) {
+            throw new RecordException("the key is not in the field '" + name
+                    + "', as that of the first row is; set format.output.fields=key,value");
+        }
+    }
+
+    private static Map<String, @Nullable Object> fieldsOf(@Nullable Object part) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        if (part instanceof Struct struct && hasFields(part)) {
+            struct.schema().fields().forEach(field -> fields.put(field.name(), Fields.value(struct, field)));
+        } else if (part instanceof Map<?, ?> map) {
+            map.forEach((name, value) -> fields.put(String.valueOf(name), value));
+        }
+        return fields;
+    }
+
+    private static void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
+        for (String name : names) {
+            SchemaAndValue field = Fields.find(fields, name);
+            row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
+        }
+    }
+
+    private Part part(String name) {
+        if (name.startsWith(HEADER_PREFIX) && name.length() > HEADER_PREFIX.length()) {
+            String header = name.substring(HEADER_PREFIX.length());
+            return (record, row) -> {
+                Header last = record.headers().lastWithName(header);
+                row.put(name, last == null ? null : last.schema(), last == null ? null : last.value());
+            };
+        }
+        return switch (name) {
+            case "value" -> this::readValue;
+            case "key" -> (record, row) -> readKey(record, row);
+            case "headers" -> (record, row) -> row.put(name, null, headers(record));
+            case "topic" -> (record, row) -> row.put(name, null, record.topic());
+            case "partition" -> (record, row) -> row.put(name, null, record.originalKafkaPartition());
+            case "offset" -> (record, row) -> row.put(name, null, record.originalKafkaOffset());
+            case "timestamp" ->
+                (record, row) -> {
+                    Long time = record.timestamp();
+                    row.put(name, Timestamp.SCHEMA, time == null ? null : Timestamp.toLogical(Timestamp.SCHEMA, time));
+                };
+            default -> throw new IllegalArgumentException("'" + name + "' is unknown; there are " + PARTS);
+        };
+    }
+
+    /** Reads the record's values. Fields that the columns lack are added to them. */
+    public void read(SinkRecord record, Columns columns, Row into) throws RecordException {
+        into.begin(columns);
+        for (Part part : parts) {
+            part.read(record, into);
+            into.endPart();
+        }
+        if (columns.count() == 0) {
+            throw new RecordException("the record has no fields");
+        }
+    }
+
+    private void readValue(SinkRecord record, Row row) throws RecordException {
+        Object value = record.value();
+        if (!valueFields.isEmpty()) {
+            readNamed(valueFields, value, row);
+        } else if (hasFields(value)) {
+            readFields("", record.valueSchema(), value, row);
+        } else if (value != null) {
+            row.put("value", record.valueSchema(), value);
+        }
+    }
+
+    private void readKey(SinkRecord record, Row row) throws RecordException {
+        Object key = record.key();
+        if (hasFields(key)) {
+            readFields("key.", record.keySchema(), key, row);
+        } else {
+            row.put("key", record.keySchema(), key);
+        }
+    }
+
+    private void readFields(String prefix, @Nullable Schema schema, @Nullable Object fields, Row row)
+            throws RecordException {
+        if (fields instanceof Map<?, ?> map) {
+            Schema keySchema = schema == null ? null : schema.keySchema();
+            Schema valueSchema = schema == null ? null : schema.valueSchema();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                readField(prefix + name(keySchema, entry.getKey()), valueSchema, entry.getValue(), row);
+            }
+            return;
+        }
+        Struct struct = (Struct) fields;
+        Schema structSchema = struct == null ? schema : struct.schema();
+        if (structSchema != null) {
+            for (Field field : structSchema.fields()) {
+                String name = prefix.isEmpty() ? field.name() : prefix + field.name();
+                readField(name, field.schema(), struct == null ? null : Fields.value(struct, field), row);
+            }
+        }
+    }
+
+    private void readField(String name, @Nullable Schema schema, @Nullable Object value, Row row)
+            throws RecordException {
+        // A missing struct has the same columns as a present one.
+        boolean isNested =
+                value == null ? schema != null && ValueType.of(schema) == ValueType.STRUCT : hasFields(value);
+        if (flattens && isNested) {
+            readFields(name + ".", schema, value, row);
+        } else {
+            row.put(name, schema, value);
+        }
+    }
+
+    private static boolean hasFields(@Nullable Object value) {
+        return ValueText.isNested(value) && !(value instanceof Collection);
+    }
+
+    private static String name(@Nullable Schema schema, @Nullable Object key) throws RecordException {
+        try {
+            return key == null ? "null" : ValueText.COMPACT.of(schema, key);
+        } catch (ValueException e) {
+            throw new RecordException("a key of a map " + e.reason());
+        }
+    }
+
+    /** Returns the headers by name. One that is repeated becomes a list. */
+    private static @Nullable Map<String, @Nullable Object> headers(SinkRecord record) throws RecordException {
+        if (record.headers().isEmpty()) {
+            return null;
+        }
+        Map<String, List<@Nullable Object>> values = new LinkedHashMap<>();
+        for (Header header : record.headers()) {
+            try {
+                values.computeIfAbsent(header.key(), name -> new ArrayList<>())
+                        .add(ConnectValues.toJava(header.schema(), header.value()));
+            } catch (ValueException e) {
+                throw new RecordException(HEADER_PREFIX + header.key(), e);
+            }
+        }
+        Map<String, @Nullable Object> headers = new LinkedHashMap<>();
+        values.forEach((name, all) -> headers.put(name, all.size() == 1 ? all.get(0) : all));
+        return headers;
+    }
+
+    /** Returns whether the columns are the fields of the value, and nothing else. */
+    public boolean isWholeValue() {
+        return parts.size() == 1 && partNames.get(0).equals("value") && valueFields.isEmpty() && !flattens;
+    }
+}

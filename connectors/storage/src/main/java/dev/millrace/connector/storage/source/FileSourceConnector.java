@@ -1,0 +1,155 @@
+package dev.millrace.connector.storage.source;
+
+import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.source.format.SourceFormat;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.connector.values.SettingException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.config.Config;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.ConfigValue;
+import org.apache.kafka.connect.connector.Task;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.ExactlyOnceSupport;
+import org.apache.kafka.connect.source.SourceConnector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads rows of files as records. Each file is a source partition, read by one task. Its source offset has the position
+ * after the row, so that a task can continue there after any stop.
+ */
+public abstract class FileSourceConnector extends SourceConnector {
+
+    static final String VERSION =
+            Objects.requireNonNullElse(FileSourceConnector.class.getPackage().getImplementationVersion(), "dev");
+
+    private Map<String, String> properties = Map.of();
+    private boolean movesFiles;
+
+    /** Returns the settings, including those whose names depend on the config. */
+    protected abstract ConfigDef definition(Map<String, String> settings);
+
+    protected abstract SourceFormat format(Map<String, String> settings);
+
+    /** @param movesFiles whether the task must pass the worker's commits on to its base class */
+    protected abstract Class<? extends FileSourceTask> task(boolean movesFiles);
+
+    @Override
+    public String version() {
+        return VERSION;
+    }
+
+    @Override
+    public Class<? extends Task> taskClass() {
+        // Only the started connector's answer matters. Reports about each record take memory, so others go without.
+        return task(movesFiles);
+    }
+
+    /** Returns the settings. Their validation includes {@code field.NAME.*}, whose names depend on the config. */
+    @Override
+    public ConfigDef config() {
+        return new ConfigDef(definition(Map.of())) {
+            @Override
+            public List<ConfigValue> validate(Map<String, String> settings) {
+                return definition(settings).validate(settings);
+            }
+        };
+    }
+
+    /** Checks the settings and the files: whether there are any, and whether they have the required columns. */
+    @Override
+    public Config validate(Map<String, String> settings) {
+        List<ConfigValue> values = new ArrayList<>(definition(settings).validate(settings));
+        if (values.stream().allMatch(value -> value.errorMessages().isEmpty())) {
+            try (InputCheck input = new InputCheck(format(settings))) {
+                input.validate();
+            } catch (SettingException e) {
+                noteError(values, e.setting(), e.getMessage());
+            } catch (ConfigException | ConnectException e) {
+                noteError(values, FileSettings.INPUT_PATH, e.getMessage());
+            }
+        }
+        return new Config(values);
+    }
+
+    /**
+     * Checks the settings.
+     *
+     * @throws org.apache.kafka.common.KafkaException in one line, when the connector can't work with them
+     */
+    @Override
+    public void start(Map<String, String> settings) {
+        try (InputCheck input = new InputCheck(format(settings))) {
+            movesFiles = input.config().cleanup().isOn();
+            input.checkForStart();
+        }
+        properties = Map.copyOf(settings);
+    }
+
+    @Override
+    public List<Map<String, String>> taskConfigs(int maxTasks) {
+        return shares(maxTasks).stream()
+                .map(share -> {
+                    Map<String, String> settings = new HashMap<>(properties);
+                    settings.putAll(share);
+                    return settings;
+                })
+                .toList();
+    }
+
+    private List<Map<String, String>> shares(int maxTasks) {
+        try (InputCheck input = new InputCheck(format(properties))) {
+            if (input.config().follow()) {
+                return TaskShare.ofUnknown(maxTasks);
+            }
+            List<FileLook> files = input.looks();
+            // Without files, an earlier run has moved them all. The task ends at once.
+            return files.isEmpty() ? TaskShare.ofUnknown(1) : TaskShare.ofKnown(files, maxTasks);
+        }
+    }
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public ExactlyOnceSupport exactlyOnceSupport(Map<String, String> settings) {
+        return ExactlyOnceSupport.SUPPORTED;
+    }
+
+    /** Accepts removed offsets and earlier stored ones. Any other offset could be the middle of a row. */
+    @Override
+    public boolean alterOffsets(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+        offsets.forEach((partition, offset) -> {
+            if (partition.size() != 1 || !(partition.get(FilePosition.FILE) instanceof String)) {
+                throw new ConnectException(
+                        "a partition is {\"file\": \"#0\"}, or {\"file\": PATH}, as the connector's offsets list it; not "
+                                + partition);
+            }
+            try {
+                FilePosition.ofOffset(offset);
+            } catch (IllegalArgumentException e) {
+                throw new ConnectException(partition.get(FilePosition.FILE) + ": " + e.getMessage(), e);
+            }
+        });
+        return true;
+    }
+
+    private static void noteError(List<ConfigValue> values, String setting, @Nullable String message) {
+        String text = String.valueOf(message);
+        for (ConfigValue value : values) {
+            if (value.name().equals(setting)) {
+                value.addErrorMessage(text);
+                return;
+            }
+        }
+        ConfigValue unknown = new ConfigValue(setting);
+        unknown.addErrorMessage(text);
+        values.add(unknown);
+    }
+}

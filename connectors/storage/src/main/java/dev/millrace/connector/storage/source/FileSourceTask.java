@@ -1,0 +1,242 @@
+package dev.millrace.connector.storage.source;
+
+import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.SourceFormat;
+import dev.millrace.connector.storage.source.offset.RecordOffset;
+import dev.millrace.connector.storage.store.UnavailableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads its files one after the other. For finite files, {@link #poll} returns null only when all records of all files have
+ * been returned.
+ *
+ * <p>{@link #stop} may be called from any thread, all other methods from one.
+ */
+public abstract class FileSourceTask extends SourceTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileSourceTask.class);
+
+    /** Ends a batch, whatever batch.size allows. */
+    private static final long BATCH_BYTES_MAX = 8 << 20;
+
+    /** A worker stops a task only between two polls, so a long pause takes several. */
+    private static final long POLL_WAIT_MS_MAX = 50;
+
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    /** Keeps a stop from closing a file during a poll. */
+    private final ReentrantLock reading = new ReentrantLock();
+
+    private volatile @Nullable SourceConfig config;
+    private @Nullable FileQueue queue;
+    private @Nullable FileRecords current;
+    private volatile boolean idle;
+    private volatile long remainingRecords = -1;
+    private long recordsRead;
+    private long pauseLeftMs;
+    private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
+
+    @Override
+    public String version() {
+        return FileSourceConnector.VERSION;
+    }
+
+    /** Reads the settings of the format. */
+    protected abstract SourceFormat format(Map<String, String> settings);
+
+    /**
+     * Opens the files.
+     *
+     * @throws ConnectException when an input is missing or a setting is wrong
+     */
+    @Override
+    public void start(Map<String, String> settings) {
+        SourceFormat format = format(settings);
+        config = format.config();
+        FileQueue files = new FileQueue(format, Map.copyOf(settings), context.offsetStorageReader(), Clock.systemUTC());
+        try {
+            files.start();
+        } catch (IOException | UncheckedIOException e) {
+            throw failure("the files of " + FileSettings.INPUT_PATH, e);
+        }
+
+        queue = files;
+        registerMetrics();
+    }
+
+    private void registerMetrics() {
+        try {
+            PluginMetrics metrics = context.pluginMetrics();
+            if (metrics != null) {
+                metrics.addMetric(
+                        metrics.metricName(
+                                "caught-up", "1 when all files are read to their end, else 0.", new LinkedHashMap<>()),
+                        (Gauge<Integer>) (metric, nowMs) -> idle ? 1 : 0);
+                metrics.addMetric(
+                        metrics.metricName(
+                                "records-remaining",
+                                "An estimate of the unread records, or -1.",
+                                new LinkedHashMap<>()),
+                        (Gauge<Long>) (metric, nowMs) -> remainingRecords);
+            }
+        } catch (NoSuchMethodError | NoClassDefFoundError e) {
+            LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
+        }
+    }
+
+    @Override
+    public @Nullable List<SourceRecord> poll() throws InterruptedException {
+        SourceConfig typed = started(config);
+        if (idle) {
+            long waitMs = Math.min(pauseLeftMs, POLL_WAIT_MS_MAX);
+            pauseLeftMs -= waitMs;
+            if (!stopped.await(waitMs, TimeUnit.MILLISECONDS) && pauseLeftMs > 0) {
+                return null;
+            }
+        }
+        pauseLeftMs = typed.emptyPollWaitMs();
+        List<SourceRecord> batch = new ArrayList<>(typed.batchSize());
+        reading.lock();
+        try {
+            FileQueue files = started(queue);
+            if (files.hasFinishedFiles() && (offsetsCommitted.getAndSet(false) || idle)) {
+                files.cleanUp();
+            }
+            read(files, typed.batchSize(), batch);
+            recordsRead += batch.size();
+            remainingRecords = files.remainingRecords(recordsRead, current);
+        } catch (IOException | UncheckedIOException e) {
+            ConnectException failure =
+                    failure(current == null ? "the next file" : current.path().toString(), e);
+            if (!(failure instanceof RetriableException)) {
+                throw failure;
+            }
+            if (batch.isEmpty() && !stopped.await(POLL_WAIT_MS_MAX, TimeUnit.MILLISECONDS)) {
+                idle = false;
+                throw failure;
+            }
+        } finally {
+            reading.unlock();
+        }
+        idle = batch.isEmpty();
+        return idle ? null : batch;
+    }
+
+    /** Has the next poll move or delete files: Connect may have one thread to commit the offsets of all tasks. */
+    protected final void onOffsetsCommitted() {
+        offsetsCommitted.set(true);
+    }
+
+    /**
+     * Notes that a record needs no more care.
+     *
+     * @param metadata null for a record that was dropped
+     */
+    protected static void onSettled(SourceRecord record, @Nullable RecordMetadata metadata) {
+        if (record.sourceOffset() instanceof RecordOffset offset) {
+            offset.settled(metadata != null);
+        }
+    }
+
+    private static ConnectException failure(String subject, Exception thrown) {
+        Throwable cause = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
+        if (cause instanceof UnavailableException) {
+            return new RetriableException(cause.getMessage(), cause);
+        }
+        return new ConnectException("can't read " + subject + ": " + cause, thrown);
+    }
+
+    @Override
+    public void stop() {
+        stopped.countDown();
+        if (!reading.tryLock()) {
+            closeStores(); // The poll may wait for a store that does not answer.
+            reading.lock();
+        }
+        try (FileRecords open = current) {
+            current = null;
+            FileQueue files = queue;
+            if (files != null && files.hasFinishedFiles()) {
+                files.cleanUp();
+            }
+        } catch (IOException e) {
+            LOG.warn("can't close a file: error={}", e.toString());
+        } catch (KafkaException e) {
+            LOG.warn("Files that have been read will be moved or deleted after the next start: {}", e.toString());
+        } finally {
+            reading.unlock();
+            closeStores();
+        }
+    }
+
+    private void closeStores() {
+        SourceConfig started = config;
+        if (started != null) {
+            started.stores().close();
+        }
+    }
+
+    private void read(FileQueue files, int batchSize, List<SourceRecord> batch) throws IOException {
+        if (current == null) {
+            files.lookForMore();
+        }
+        long batchBytes = 0;
+        while (batch.size() < batchSize && batchBytes < BATCH_BYTES_MAX && stopped.getCount() > 0) {
+            FileRecords records = current == null ? files.openNext() : current;
+            current = records;
+            if (records == null) {
+                return;
+            }
+            SourceRecord record;
+            try {
+                record = records.next();
+            } catch (ConnectException e) {
+                if (!batch.isEmpty()) {
+                    // Records before the malformed row are returned first; the next poll has the same failure.
+                    return;
+                }
+                if (!files.setsAside()) {
+                    throw e;
+                }
+                current = null;
+                files.fail(records, e);
+                continue;
+            }
+            if (record == null) {
+                current = null;
+                files.close(records);
+            } else {
+                batch.add(record);
+                batchBytes += records.takeRecordBytes();
+            }
+        }
+    }
+
+    private static <T> T started(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("the task has not been started");
+        }
+        return part;
+    }
+}

@@ -1,0 +1,210 @@
+package dev.millrace.connector.storage.source.config;
+
+import dev.millrace.connector.storage.Stores;
+import dev.millrace.connector.storage.source.file.Glob;
+import dev.millrace.connector.storage.source.file.PathList;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.store.StoreException;
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.values.SettingException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Finds the files of {@code input.path}. All paths are absolute and normalized, because they identify files in stored
+ * offsets. An unavailable store causes an {@link UncheckedIOException}.
+ */
+public final class InputFiles {
+
+    private final List<String> entries;
+    private final Pattern nameInFolder;
+
+    private final SourceConfig config;
+    private final InstantSource clock;
+
+    /** Creates the search for all files of the settings that are old enough, and were not moved away by the connector. */
+    public InputFiles(SourceConfig config, InstantSource clock) {
+        this.config = config;
+        this.clock = clock;
+        this.entries = PathList.entries(config.inputPath(), this::mayExist);
+        this.nameInFolder = config.inputFilePattern();
+        requireOutside(config.cleanup().folders());
+    }
+
+    private void requireOutside(List<Location> folders) {
+        for (String entry : entries) {
+            if (folders.stream()
+                    .anyMatch(folder -> folder.isRemote() != path(entry).isRemote())) {
+                throw new SettingException(
+                        FileSettings.INPUT_PATH,
+                        "files are not moved between a disk and a bucket; choose another " + FileSettings.FINISHED_PATH
+                                + " or " + FileSettings.ERROR_PATH);
+            }
+            if (folders.stream().anyMatch(path(entry)::startsWith)) {
+                throw new SettingException(
+                        FileSettings.INPUT_PATH,
+                        path(entry) + " is in a folder that files are moved to; choose another "
+                                + FileSettings.FINISHED_PATH + " or " + FileSettings.ERROR_PATH);
+            }
+        }
+    }
+
+    /**
+     * Returns the files sorted by name, each once.
+     *
+     * @throws SettingException when an entry matches nothing, or a file that can't be read
+     */
+    public List<Location> list() {
+        TreeSet<Location> files = new TreeSet<>();
+        for (String entry : entries) {
+            Collection<Location> found = list(entry);
+            if (found.isEmpty() && !config.cleanup().isOn()) {
+                throw new SettingException(FileSettings.INPUT_PATH, nothingIn(entry));
+            }
+            files.addAll(found);
+        }
+        for (Location file : files) {
+            if (!file.isReadable()) {
+                throw new SettingException(FileSettings.INPUT_PATH, "may not read " + file + "; check its permissions");
+            }
+        }
+        return List.copyOf(files);
+    }
+
+    /** Returns the existing files. Entries may match nothing. */
+    public List<Location> listPresent() {
+        TreeSet<Location> files = new TreeSet<>();
+        entries.forEach(entry -> files.addAll(list(entry)));
+        return List.copyOf(files);
+    }
+
+    private Collection<Location> list(String entry) {
+        List<Location> wanted = new ArrayList<>();
+        try {
+            for (Location file : find(entry)) {
+                if (isWanted(file)) {
+                    wanted.add(file);
+                }
+            }
+        } catch (IOException e) {
+            throw unreadable(path(entry), e);
+        }
+        for (Location file : wanted) {
+            // A name that has no text form can't be passed to a task or found in stored offsets.
+            if (!path(file.toString()).equals(file)) {
+                throw Stores.unmappable(FileSettings.INPUT_PATH, file.toString());
+            }
+        }
+        return wanted;
+    }
+
+    private Collection<Location> find(String entry) throws IOException {
+        Location path = path(entry);
+        if (path.isFolder()) {
+            return folder(path);
+        }
+        if (path.exists()) {
+            return List.of(path);
+        }
+        return Glob.isGlob(entry) ? glob(path) : List.of();
+    }
+
+    private List<Location> folder(Location top) throws IOException {
+        List<Location> files = new ArrayList<>();
+        for (Location folder : config.walksRecursively() ? top.foldersBelow() : List.of(top)) {
+            for (Location child : folder.children()) {
+                if (isInput(child) && child.isFile()) {
+                    files.add(child);
+                }
+            }
+        }
+        return files;
+    }
+
+    private boolean isWanted(Location file) throws IOException {
+        String flag = config.processingExtension();
+        long minimumAgeMs = config.fileMinimumAgeMs();
+        return config.cleanup().folders().stream().noneMatch(file::startsWith)
+                && (flag.isEmpty() || !file.name().endsWith(flag))
+                && (minimumAgeMs == 0 || isModifiedBefore(file, clock.millis() - minimumAgeMs));
+    }
+
+    /**
+     * Returns whether a file is input. Systems create files such as {@code ._a.csv}, so a name with a dot in front needs a
+     * pattern with one.
+     */
+    private boolean isInput(Location file) {
+
+        return nameInFolder.matcher(file.name()).matches()
+                && (!file.isHidden() || nameInFolder.pattern().startsWith("\\."));
+    }
+
+    private static Collection<Location> glob(Location pattern) throws IOException {
+        try {
+            return new Glob(pattern).files();
+        } catch (PatternSyntaxException e) {
+            throw new SettingException(FileSettings.INPUT_PATH, "'" + pattern + "' is no glob: " + e.getDescription());
+        } catch (InvalidPathException e) {
+            throw Stores.unmappable(FileSettings.INPUT_PATH, e.getInput());
+        }
+    }
+
+    private String nothingIn(String entry) {
+        Location path = path(entry);
+        if (isFolder(path)) {
+            return "no file in " + path + " has a name that input.file.pattern=" + nameInFolder
+                    + " matches; name the files, or change that setting";
+        }
+        if (Glob.isGlob(entry)) {
+            return "no file matches " + path + "; check the pattern";
+        }
+        return "no such file or folder: " + path + "; check the path"
+                + (entries.size() > 1 ? "; a comma that is part of a name is written \\," : "");
+    }
+
+    private static boolean isModifiedBefore(Location file, long timeMs) throws IOException {
+        try {
+            return file.look().modified().toMillis() <= timeMs;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private Location path(String text) {
+        return config.stores().locate(FileSettings.INPUT_PATH, text);
+    }
+
+    private boolean mayExist(String entry) {
+        Location path = path(entry);
+        try {
+            return path.isRemote() || path.exists();
+        } catch (IOException e) {
+            throw unreadable(path, e);
+        }
+    }
+
+    private static boolean isFolder(Location path) {
+        try {
+            return path.isFolder();
+        } catch (IOException e) {
+            throw unreadable(path, e);
+        }
+    }
+
+    private static RuntimeException unreadable(Location path, IOException e) {
+        return e instanceof UnavailableException
+                ? new UncheckedIOException(e)
+                : new SettingException(
+                        FileSettings.INPUT_PATH,
+                        e instanceof StoreException ? e.toString() : "can't list " + path + ": " + e);
+    }
+}

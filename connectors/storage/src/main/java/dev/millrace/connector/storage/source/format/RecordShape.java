@@ -1,0 +1,119 @@
+package dev.millrace.connector.storage.source.format;
+
+import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueType;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a record's key and time from its value. Immutable. */
+public final class RecordShape {
+
+    private static final Set<ValueType> RECORD_TIMES =
+            Set.of(ValueType.INT64, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
+
+    private final List<Field> keyFields = new ArrayList<>();
+    private final @Nullable Schema keySchema;
+    private final boolean isKeyComposite;
+    private final @Nullable Field timestampField;
+    private final Schema valueSchema;
+
+    /**
+     * @param timestampField null for none
+     * @throws IllegalArgumentException when a field does not exist, or can't be a time
+     */
+    public RecordShape(Schema valueSchema, KeyShape key, @Nullable String timestampField) {
+        this.valueSchema = valueSchema;
+        for (String name : key.fields()) {
+            this.keyFields.add(field(name, "key.fields"));
+        }
+        this.keySchema = key.schema().apply(keyFields);
+        this.isKeyComposite = keySchema != null && ValueType.of(keySchema) == ValueType.STRUCT;
+        this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
+        if (this.timestampField != null && !RECORD_TIMES.contains(ValueType.of(this.timestampField.schema()))) {
+            throw new IllegalArgumentException("timestamp.field '" + timestampField
+                    + "' must be of type timestamp, or int64 with milliseconds since the epoch");
+        }
+    }
+
+    public boolean isInKey(Field field) {
+        return keyFields.contains(field);
+    }
+
+    public @Nullable Schema keySchema() {
+        return keySchema;
+    }
+
+    /**
+     * The record's key, or null when it has none.
+     *
+     * @throws MalformedRowException when a field is null that may not be null in the key
+     */
+    public @Nullable Object key(Struct value) throws MalformedRowException {
+        if (keySchema == null) {
+            return null;
+        }
+        if (!isKeyComposite) {
+            return value.get(keyFields.get(0));
+        }
+        Struct key = new Struct(keySchema);
+        for (Field field : keyFields) {
+            Field inKey = keySchema.field(field.name());
+            Object fieldValue = value.get(field);
+            if (fieldValue == null && !inKey.schema().isOptional()) {
+                throw new MalformedRowException("field '" + field.name() + "' of the key is empty");
+            }
+            key.put(inKey, fieldValue);
+        }
+        return key;
+    }
+
+    /**
+     * The record's time in milliseconds since the epoch, or null to leave it to whoever writes the record.
+     *
+     * @throws MalformedRowException for a time before the epoch: a record can't have one
+     */
+    public @Nullable Long timestamp(Struct value) throws MalformedRowException {
+        if (timestampField == null) {
+            return null;
+        }
+        Object time = value.get(timestampField);
+        if (time == null) {
+            return null;
+        }
+        long epochMs;
+        try {
+            Object moment = ConnectValues.toJava(timestampField.schema(), time);
+            epochMs = moment instanceof Long number
+                    ? number
+                    : Times.toInstant(Objects.requireNonNull(moment), ZoneOffset.UTC)
+                            .toEpochMilli();
+        } catch (ValueException e) {
+            throw new MalformedRowException("field '" + timestampField.name() + "' " + e.reason());
+        }
+        if (epochMs < 0) {
+            throw new MalformedRowException("field '" + timestampField.name() + "' is before 1970");
+        }
+        return epochMs;
+    }
+
+    private Field field(String name, String setting) {
+        List<String> names = valueSchema.fields().stream().map(Field::name).toList();
+        int index = ColumnNames.indexOf(names, name);
+        if (index < 0) {
+            throw new IllegalArgumentException(
+                    setting + ": there is no field '" + name + "'; the fields are: " + String.join(", ", names));
+        }
+        return valueSchema.fields().get(index);
+    }
+}

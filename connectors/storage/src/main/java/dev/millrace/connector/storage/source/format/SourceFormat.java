@@ -1,0 +1,62 @@
+package dev.millrace.connector.storage.source.format;
+
+import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import java.io.IOException;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the files of one format for one task, and owns the types that stay the same from file to file. A file that can't be read
+ * causes a {@code KafkaException}. One thread at a time.
+ */
+public interface SourceFormat {
+
+    SourceConfig config();
+
+    /** Returns the prefix of a dead letter's headers. */
+    String name();
+
+    /** Returns whether rows can be appended to a file. */
+    default boolean filesMayGrow() {
+        return true;
+    }
+
+    /** Takes the {@linkplain RowCursor#layout layout} of each stored offset before any file is read, the latest first. */
+    default void restore(Map<String, Object> layout) {}
+
+    /**
+     * Returns the rows of a file; null when it ends before its first row.
+     *
+     * @param position null for the beginning
+     */
+    @Nullable
+    RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException;
+
+    /** Returns the rows from the beginning, as they were read with this layout. Only their checksums are used. */
+    default @Nullable RowCursor reread(SourceFile file, Map<String, Object> layout) throws IOException {
+        return read(file, null);
+    }
+
+    /** Returns a checksum of the file's beginning, which assigns it to a task; empty while that may change. */
+    default OptionalLong beginning(SourceFile file) throws IOException {
+        try (RowCursor rows = reread(file, Map.of())) {
+            if (rows != null && rows.next()) {
+                return OptionalLong.of(rows.crc());
+            }
+            return file.endIsFinal() ? OptionalLong.of(0) : OptionalLong.empty();
+        }
+    }
+
+    /** Compares the beginning of a file with the settings. */
+    void check(SourceFile file) throws IOException;
+
+    /** Refuses settings that fit none of the checked files. */
+    default void onAllChecked() {}
+
+    /** Returns whether the settings name fields that a followed input must have, too. */
+    default boolean requiresFields() {
+        return false;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.millrace.connector.storage.source.offset;
+
+import dev.millrace.connector.storage.store.Location;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+
+/**
+ * Loads the stored offsets of all files, and names the source partitions of new files.
+ *
+ * <p>Connect returns a stored offset only for a partition that the caller can name, so a partition named after a path would be
+ * lost when the file moves. Partitions are therefore numbered, {@code {"file": "#0"}} and up, and the offset holds the path;
+ * counting finds them all. Partitions of format 1 are named after paths: they are looked up for the paths of the input, and a
+ * file keeps the partition it has.
+ */
+public final class KnownFiles {
+
+    private static final String NUMBERED = "#";
+
+    /** Numbers are missing when an offset was removed, or when a transform dropped all records of a file. */
+    private static final int GAP_MAX = 1000;
+
+    private final OffsetStorageReader offsets;
+    private final Function<String, Location> locations;
+    private final int taskIndex;
+    private final int taskCount;
+    private long numberMax = -1;
+
+    public KnownFiles(OffsetStorageReader offsets, Function<String, Location> locations, int taskIndex, int taskCount) {
+        this.offsets = offsets;
+        this.locations = locations;
+        this.taskIndex = taskIndex;
+        this.taskCount = taskCount;
+    }
+
+    /** Returns the files of all numbered partitions, the latest first. */
+    public List<KnownFile> numbered() {
+        List<KnownFile> all = new ArrayList<>();
+        List<KnownFile> block;
+        long from = 0;
+        do {
+            Map<String, String> names = new HashMap<>();
+            for (long number = from; number < from + GAP_MAX; number++) {
+                names.put(NUMBERED + number, "");
+            }
+            block = load(names);
+            all.addAll(block);
+            from += GAP_MAX;
+        } while (!block.isEmpty());
+        all.sort((one, other) -> Long.compare(number(other), number(one)));
+        if (!all.isEmpty()) {
+            numberMax = number(all.get(0));
+        }
+        Set<Location> paths = new HashSet<>();
+        // A path means only the file that was read there last.
+        all.replaceAll(one -> paths.add(one.path()) ? one : one.withoutPath(locations.apply("")));
+        return all;
+    }
+
+    /** Returns the files whose partitions are named after these paths. */
+    public List<KnownFile> ofPaths(Collection<Location> paths) {
+        Map<String, String> names = new HashMap<>();
+        paths.forEach(path -> names.put(path.toString(), path.toString()));
+        return load(names);
+    }
+
+    /** Returns a name for the partition of a new file. Tasks that run side by side never choose the same one. */
+    public String newName() {
+        do {
+            numberMax++;
+        } while (numberMax % taskCount != taskIndex);
+        return NUMBERED + numberMax;
+    }
+
+    /** Returns the number of the file's partition, higher for files that were begun later; -1 when it has none. */
+    static long number(KnownFile file) {
+        return file.name().startsWith(NUMBERED) ? Long.parseLong(file.name().substring(NUMBERED.length())) : -1;
+    }
+
+    private List<KnownFile> load(Map<String, String> names) {
+        List<KnownFile> found = new ArrayList<>();
+        Map<Map<String, String>, Map<String, Object>> stored = offsets.offsets(
+                names.keySet().stream().map(FilePosition::partition).toList());
+        names.forEach((name, path) -> {
+            Map<String, Object> offset = stored.get(FilePosition.partition(name));
+            if (offset != null) {
+                found.add(known(name, path, offset));
+            }
+        });
+        return found;
+    }
+
+    private KnownFile known(String name, String path, Map<String, Object> offset) {
+        try {
+            return KnownFile.ofOffset(name, path, offset, locations);
+        } catch (IllegalArgumentException e) {
+            throw new ConnectException(
+                    name + ": " + e.getMessage() + "; reset the connector's offsets to read it from its beginning", e);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.millrace.connector.storage.source.offset;
+
+import dev.millrace.connector.storage.store.FileLook;
+import java.util.AbstractMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The source offset of one record. Creates its entries only on demand: a runtime stores the offset of the last record and drops
+ * thousands of others. Immutable. Any thread.
+ */
+public final class RecordOffset extends AbstractMap<String, Object> {
+
+    private final FileLook file;
+    private final FilePosition position;
+    private final long line;
+    private final long skipped;
+    private final @Nullable Delivery delivery;
+
+    /**
+     * Creates an offset.
+     *
+     * @param line the first line of the record's row
+     * @param skipped malformed rows up to there that were left out
+     * @param delivery of the file's records; null when nothing waits for them
+     */
+    public RecordOffset(FileLook file, FilePosition position, long line, long skipped, @Nullable Delivery delivery) {
+        this.file = file;
+        this.position = position;
+        this.line = line;
+        this.skipped = skipped;
+        this.delivery = delivery;
+    }
+
+    public void returned() {
+        if (delivery != null) {
+            delivery.returned(position);
+        }
+    }
+
+    public void settled(boolean isWritten) {
+        if (delivery != null) {
+            delivery.settled(position, isWritten);
+        }
+    }
+
+    @Override
+    public Set<Map.Entry<String, Object>> entrySet() {
+        return KnownFile.toOffset(file, position, skipped).entrySet();
+    }
+
+    /** Returns the place of the row, for the messages of a runtime about its record. */
+    @Override
+    public String toString() {
+        return file.path() + ":" + line;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.millrace.connector.storage.store.s3;
+
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.store.StoreException;
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.values.Printable;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.Set;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/** Translates the SDK's failures: a missing file, a store that may recover, or a mistake with its remedy. */
+final class S3Failures {
+
+    /** The store has got only a part of the request, or the credentials are about to be renewed. */
+    private static final Set<String> TRANSIENT_CODES =
+            Set.of("RequestTimeout", "IncompleteBody", "BadDigest", "ExpiredToken");
+
+    private static final Set<String> WRONG_KEY_CODES = Set.of("InvalidAccessKeyId", "SignatureDoesNotMatch");
+
+    private S3Failures() {}
+
+    static IOException ofStore(Location subject, AwsServiceException failure) {
+        int status = failure.statusCode();
+        AwsErrorDetails details = failure.awsErrorDetails();
+        String code = details == null ? "" : Objects.toString(details.errorCode(), "");
+        String answer = Printable.line((subject + ": the store answers " + status + " " + code).strip());
+        if (code.equals("NoSuchBucket")) {
+            return new StoreException(subject + ": the bucket does not exist; create it, or correct its name", failure);
+        }
+        if (WRONG_KEY_CODES.contains(code)) {
+            return new StoreException(answer + "; check the access key and its secret", failure);
+        }
+        return switch (status) {
+            case 404 -> new NoSuchFileException(subject.toString());
+            case 401, 403 -> new StoreException(answer + "; check the credentials and their rights", failure);
+            case 301, 307 ->
+                new StoreException(answer + "; set " + S3Settings.REGION + " to the bucket's region", failure);
+            case 501 ->
+                new StoreException(
+                        answer + "; if it lacks If-Match, set " + S3Settings.CONDITIONAL_WRITES + "=false", failure);
+            // After a conflict, the repeated call reads the object again.
+            case 408, 409, 412, 429 -> new UnavailableException(answer, failure);
+            default ->
+                status >= 500 || status == 200 || TRANSIENT_CODES.contains(code)
+                        ? new UnavailableException(answer, failure)
+                        : new StoreException(
+                                answer
+                                        + (details == null
+                                                ? ""
+                                                : ": " + Printable.line(String.valueOf(details.errorMessage())))
+                                        + "; check " + S3Settings.URL + " and the s3.* settings",
+                                failure);
+        };
+    }
+
+    /** @param hasWorked whether the settings have served for a request, so that missing credentials may come back */
+    static IOException ofClient(Location subject, Exception failure, boolean hasWorked) {
+        if (!hasWorked && String.valueOf(failure.getMessage()).startsWith("Unable to load credentials")) {
+            return new StoreException(
+                    subject
+                            + ": no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the settings "
+                            + S3Settings.KEY_ID + " and " + S3Settings.SECRET_KEY,
+                    null);
+        }
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return new UnavailableException(
+                subject + " can't be reached (" + Printable.line(String.valueOf(cause.getMessage()))
+                        + "); check the network and " + S3Settings.URL,
+                failure);
+    }
+}

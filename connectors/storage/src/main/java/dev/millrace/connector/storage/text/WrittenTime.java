@@ -1,0 +1,156 @@
+package dev.millrace.connector.storage.text;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A date and time as written in a file.
+ *
+ * @param zone null when the text has none
+ * @param isCut whether the text has digits below nanoseconds
+ */
+public record WrittenTime(LocalDateTime local, @Nullable ZoneId zone, boolean isCut) {
+
+    /**
+     * ISO 8601 in the variants of ISO, PostgreSQL, MySQL, pandas and Excel: a blank instead of the T, a blank before the
+     * offset, an offset without colon or minutes, a comma before the fraction, a date alone, or no separators. With slashes
+     * the year comes first as well, as spreadsheets in East Asia write dates.
+     */
+    private static final Pattern ISO = Pattern.compile("([0-9]{4})(-?|/)([0-9]{2}|(?<=/)[0-9])\\2([0-9]{2}|(?<=/)[0-9])"
+            + "(?:[Tt ]([0-9]{2})(?:(:?)([0-9]{2})(?:\\6([0-9]{2})(?:[.,]([0-9]+))?)?)"
+            + "(?: ?([Zz]|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?))?)?");
+
+    /** The most common layout, with 0 for a digit. The milliseconds are optional, and a Z may follow. */
+    private static final String LAYOUT = "0000-00-00T00:00:00.000";
+
+    private static final int LAYOUT_SECONDS_END = LAYOUT.indexOf('.');
+    private static final int NANO_DIGITS = 9;
+    private static final int HOURS_OF_DAY = 24;
+
+    public WrittenTime(LocalDateTime local, @Nullable ZoneId zone) {
+        this(local, zone, false);
+    }
+
+    /**
+     * Parses a time.
+     *
+     * @throws DateTimeException when it has another format
+     */
+    public static WrittenTime ofIso(String text) {
+        WrittenTime common = ofCommonLayout(text);
+        if (common != null) {
+            return common;
+        }
+        Matcher iso = ISO.matcher(text);
+        if (!iso.matches()) {
+            // Years beyond 9999, seconds in the offset, a zone's name in brackets.
+            return of((text.contains(":") ? DateTimeFormatter.ISO_DATE_TIME : DateTimeFormatter.ISO_DATE).parse(text));
+        }
+        LocalDate date = LocalDate.of(number(iso, 1), number(iso, 3), number(iso, 4));
+        int hour = number(iso, 5);
+        int minute = number(iso, 7);
+        int second = number(iso, 8);
+        int nano = nano(iso.group(9));
+        boolean endsDay = hour == HOURS_OF_DAY && minute == 0 && second == 0 && nano == 0;
+        LocalDateTime local = endsDay
+                ? date.plusDays(1).atStartOfDay()
+                : LocalDateTime.of(date, LocalTime.of(hour, minute, second, nano));
+        return new WrittenTime(local, offset(iso.group(10)), isCut(iso.group(9)));
+    }
+
+    /** Parses without the regular expression, which takes longer than the rest of a row. Returns null for other layouts. */
+    private static @Nullable WrittenTime ofCommonLayout(String text) {
+        boolean isUtc = text.endsWith("Z");
+        int length = isUtc ? text.length() - 1 : text.length();
+        if (!hasLayout(text, length) || digits(text, 11, 13) == HOURS_OF_DAY) {
+            return null;
+        }
+        int nano = length == LAYOUT_SECONDS_END ? 0 : digits(text, 20, 23) * 1_000_000;
+        LocalDate date = LocalDate.of(digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10));
+        LocalTime time = LocalTime.of(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19), nano);
+        return new WrittenTime(date.atTime(time), isUtc ? ZoneOffset.UTC : null);
+    }
+
+    private static boolean hasLayout(String text, int length) {
+        boolean fits = length == LAYOUT_SECONDS_END || length == LAYOUT.length();
+        for (int i = 0; fits && i < length; i++) {
+            char c = text.charAt(i);
+            char expected = LAYOUT.charAt(i);
+            fits = expected == '0' ? c >= '0' && c <= '9' : c == expected || (expected == 'T' && c == ' ');
+        }
+        return fits;
+    }
+
+    private static int digits(String text, int from, int to) {
+        int number = 0;
+        for (int i = from; i < to; i++) {
+            number = number * 10 + text.charAt(i) - '0';
+        }
+        return number;
+    }
+
+    /**
+     * Returns a parsed time. A date without a time means its first moment.
+     *
+     * @throws DateTimeException when it has no date, or only parts of a time of day
+     */
+    public static WrittenTime of(TemporalAccessor parsed) {
+        LocalDate date = parsed.query(TemporalQueries.localDate());
+        if (date == null) {
+            throw new DateTimeException("no date");
+        }
+        LocalTime time = parsed.query(TemporalQueries.localTime());
+        if (time == null && hasPartOfTime(parsed)) {
+            throw new DateTimeException("an incomplete time of day");
+        }
+        // If there is an offset and a zone's name, the offset wins: it is unambiguous when clocks are set back.
+        ZoneOffset offset = parsed.query(TemporalQueries.offset());
+        return new WrittenTime(
+                LocalDateTime.of(date, time == null ? LocalTime.MIDNIGHT : time),
+                offset == null ? parsed.query(TemporalQueries.zone()) : offset);
+    }
+
+    private static boolean hasPartOfTime(TemporalAccessor parsed) {
+        return parsed.isSupported(ChronoField.HOUR_OF_DAY)
+                || parsed.isSupported(ChronoField.HOUR_OF_AMPM)
+                || parsed.isSupported(ChronoField.MINUTE_OF_HOUR);
+    }
+
+    private static int number(Matcher iso, int group) {
+        String digits = iso.group(group);
+        return digits == null ? 0 : Integer.parseInt(digits);
+    }
+
+    private static int nano(@Nullable String fraction) {
+        if (fraction == null) {
+            return 0;
+        }
+        int nano = 0;
+        for (int i = 0; i < NANO_DIGITS; i++) {
+            nano = nano * 10 + (i < fraction.length() ? fraction.charAt(i) - '0' : 0);
+        }
+        return nano;
+    }
+
+    private static boolean isCut(@Nullable String fraction) {
+        return fraction != null && fraction.chars().skip(NANO_DIGITS).anyMatch(digit -> digit != '0');
+    }
+
+    private static @Nullable ZoneOffset offset(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        return Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text);
+    }
+}
