@@ -18,6 +18,7 @@
     <module>csv</module>
     <module>datagen</module>
     <module>elasticsearch</module>
+    <module>files</module>
     <module>jdbc</module>
     <module>round-trip</module>
     <module>social</module>

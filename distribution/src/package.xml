@@ -30,6 +30,10 @@
       <outputDirectory>plugins</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>../connectors/files/target/plugins</directory>
+      <outputDirectory>plugins</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../connectors/jdbc/target/plugins</directory>
       <outputDirectory>plugins</outputDirectory>
     </fileSet>

@@ -17,7 +17,9 @@ public final class StandIns {
             "io.confluent.connect.jdbc.JdbcSinkConnector",
             "dev.millrace.connector.jdbc.confluent.ConfluentJdbcSinkConnector",
             "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector",
-            "dev.millrace.connector.elasticsearch.confluent.ConfluentElasticsearchSinkConnector");
+            "dev.millrace.connector.elasticsearch.confluent.ConfluentElasticsearchSinkConnector",
+            "io.confluent.connect.s3.S3SinkConnector",
+            "dev.millrace.connector.files.confluent.ConfluentS3SinkConnector");
 
     private StandIns() {}
 

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.metrics.Metrics;
@@ -38,10 +39,10 @@ final class SourceSample {
     /** A pause of this length after the first records ends the sample. */
     private static final Duration QUIET = Duration.ofSeconds(3);
 
-    /** The CSV source moves and deletes empty or unreadable files without a commit. */
-    private static final String CSV_SOURCE = "dev.millrace.connector.csv.CsvSourceConnector";
+    /** The file sources move and delete empty or unreadable files without a commit. */
+    private static final Pattern FILE_SOURCES = Pattern.compile("dev\\.millrace\\.connector\\.(csv|files)\\..*");
 
-    private static final Set<String> CSV_WRITES =
+    private static final Set<String> FILE_WRITES =
             Set.of("cleanup.policy", "finished.path", "error.path", "processing.file.extension");
 
     private final ConfiguredPlugins plugins;
@@ -64,8 +65,8 @@ final class SourceSample {
         this.plugin = plugins.connectorToRun(config);
         this.config = new HashMap<>(config);
         this.count = count;
-        if (plugin.className().equals(CSV_SOURCE)) {
-            this.config.keySet().removeAll(CSV_WRITES);
+        if (FILE_SOURCES.matcher(plugin.className()).matches()) {
+            this.config.keySet().removeAll(FILE_WRITES);
         }
     }
 

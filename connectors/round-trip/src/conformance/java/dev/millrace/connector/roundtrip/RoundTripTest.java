@@ -61,6 +61,8 @@ class RoundTripTest {
             WAYS.add(new Way.NewTable(DATABASES.get(product)));
         }
         WAYS.add(new Way.Csv(folder));
+        WAYS.add(new Way.JsonLines(folder));
+        WAYS.add(new Way.Parquet(folder));
         WAYS.add(new Way.Index(RealElasticsearch.url()));
     }
 

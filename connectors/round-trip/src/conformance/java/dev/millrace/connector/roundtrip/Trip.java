@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.csv.CsvSinkConnector;
 import dev.millrace.connector.elasticsearch.ElasticsearchSinkConnector;
+import dev.millrace.connector.files.JsonLinesSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSinkConnector;
 import dev.millrace.connector.jdbc.JdbcSourceConnector;
 import dev.millrace.connector.roundtrip.Outcome.Result;
@@ -159,6 +160,7 @@ final class Trip {
         String end = name + "_end";
         try (var jdbc = new LoggedWarnings(JdbcSinkConnector.class);
                 var csv = new LoggedWarnings(CsvSinkConnector.class);
+                var files = new LoggedWarnings(JsonLinesSinkConnector.class);
                 var elasticsearch = new LoggedWarnings(ElasticsearchSinkConnector.class);
                 var avro = new LoggedWarnings(AvroConverter.class)) {
             home.create(origin, type);
@@ -170,7 +172,7 @@ final class Trip {
             if (way.format() == Format.WIDENED_AVRO && travelling() > 0) {
                 assertThat(avro.lines()).anyMatch(line -> line.contains(COLUMN + " has several types"));
             }
-            String warning = Stream.of(jdbc, csv, elasticsearch)
+            String warning = Stream.of(jdbc, csv, files, elasticsearch)
                     .flatMap(warnings -> warnings.lines().stream())
                     .filter(line -> line.contains(COLUMN))
                     .findFirst()

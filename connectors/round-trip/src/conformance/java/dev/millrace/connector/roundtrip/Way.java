@@ -8,6 +8,11 @@ import dev.millrace.connector.csv.CsvSinkConnector;
 import dev.millrace.connector.csv.CsvSourceConnector;
 import dev.millrace.connector.elasticsearch.ElasticsearchSinkConnector;
 import dev.millrace.connector.elasticsearch.ElasticsearchSourceConnector;
+import dev.millrace.connector.files.JsonLinesSinkConnector;
+import dev.millrace.connector.files.JsonLinesSourceConnector;
+import dev.millrace.connector.files.ParquetSinkConnector;
+import dev.millrace.connector.files.ParquetSourceConnector;
+import dev.millrace.connector.values.ValueType;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -83,6 +88,45 @@ sealed interface Way {
                     "csv.null.field.indicator",
                     "EMPTY_SEPARATORS");
             return trip.travelling() == 0 ? List.of() : Tasks.read(new CsvSourceConnector(), source, trip.travelling());
+        }
+    }
+
+    /** A file whose types are detected. Only a document has its type declared, since it may look like any other value. */
+    record JsonLines(Path folder) implements Way {
+        @Override
+        public String title() {
+            return "JSON Lines";
+        }
+
+        @Override
+        public List<SourceRecord> thereAndBack(Trip trip, List<SourceRecord> records) {
+            String files = folder.resolve(trip.name()).toString();
+            trip.write(new JsonLinesSinkConnector(), Map.of("output.path", files), records, Format.WITH_SCHEMAS);
+            Map<String, String> source =
+                    new HashMap<>(Map.of("name", trip.name(), "topic", trip.name(), "input.path", files));
+            if (ValueType.of(records.get(0).valueSchema().field(COLUMN).schema()) == ValueType.JSON) {
+                source.put("field." + COLUMN + ".type", "json");
+            }
+            return trip.travelling() == 0
+                    ? List.of()
+                    : Tasks.read(new JsonLinesSourceConnector(), source, trip.travelling());
+        }
+    }
+
+    record Parquet(Path folder) implements Way {
+        @Override
+        public String title() {
+            return "Parquet";
+        }
+
+        @Override
+        public List<SourceRecord> thereAndBack(Trip trip, List<SourceRecord> records) {
+            String files = folder.resolve(trip.name()).toString();
+            trip.write(new ParquetSinkConnector(), Map.of("output.path", files), records, Format.WITH_SCHEMAS);
+            Map<String, String> source = Map.of("name", trip.name(), "topic", trip.name(), "input.path", files);
+            return trip.travelling() == 0
+                    ? List.of()
+                    : Tasks.read(new ParquetSourceConnector(), source, trip.travelling());
         }
     }
 

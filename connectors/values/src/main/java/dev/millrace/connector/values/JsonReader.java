@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonReader {
 
     /** Reading and writing recurse, on threads with small stacks. */
-    private static final int DEPTH_MAX = 200;
+    public static final int DEPTH_MAX = 200;
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -39,6 +39,11 @@ public final class JsonReader {
         } catch (IOException e) {
             throw new ValueException("is no JSON, or has a name twice");
         }
+    }
+
+    /** Reads the value that begins with a parser's current token. */
+    public static @Nullable Object read(JsonParser json) throws IOException, ValueException {
+        return value(json, 0);
     }
 
     private static @Nullable Object value(JsonParser json, int depth) throws IOException, ValueException {

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.connect.data.Field;
@@ -19,6 +22,8 @@ public final class JsonWriter {
     public enum Option {
         /** NaN and the infinities are refused instead of written as text. */
         FINITE_NUMBERS,
+        /** A float keeps its exponent, so that readers take 1e300 for a float. */
+        FLOAT_EXPONENTS,
         /** A value of the type {@link ValueType#JSON} is written as a document instead of as text. */
         EMBEDDED_DOCUMENTS,
         /** A map with keys other than text becomes a list of objects with "key" and "value". */
@@ -35,7 +40,7 @@ public final class JsonWriter {
 
     public JsonWriter(ValueText scalars, Option... options) {
         this.scalars = scalars;
-        this.options = Set.of(options);
+        this.options = options.length == 0 ? Set.of() : EnumSet.copyOf(List.of(options));
     }
 
     /** Returns the JSON of a record's value, or of a Java value without a schema. */
@@ -94,10 +99,13 @@ public final class JsonWriter {
     private void writeScalar(JsonGenerator json, @Nullable Object value) throws IOException, ValueException {
         if (value instanceof Boolean truth) {
             json.writeBoolean(truth);
+        } else if (value instanceof Long || value instanceof Integer) {
+            json.writeNumber(((Number) value).longValue());
         } else if (!(value instanceof Number)) {
             json.writeString(scalars.scalar(value));
         } else if (Numbers.notFinite(value) == null) {
-            json.writeNumber(scalars.scalar(value));
+            boolean isCompact = !(value instanceof BigDecimal) && options.contains(Option.FLOAT_EXPONENTS);
+            json.writeNumber((isCompact ? ValueText.COMPACT : scalars).scalar(value));
         } else if (options.contains(Option.FINITE_NUMBERS)) {
             throw new ValueException("is " + value + ", which is no number in JSON; filter it out, or write null");
         } else {

@@ -1,0 +1,2 @@
+/** Runs configs of Confluent's S3 sink. */
+package dev.millrace.connector.files.confluent;

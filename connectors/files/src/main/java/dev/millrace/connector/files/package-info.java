@@ -1,0 +1,2 @@
+/** The classes that users and stored configs name. */
+package dev.millrace.connector.files;

@@ -1,0 +1,109 @@
+package dev.millrace.connector.files.parquet;
+
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.ValueException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.parquet.io.api.Binary;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/**
+ * Maps decimals to Parquet's and back. A column has one scale, and warehouses read no more than 38 digits.
+ *
+ * @param variableScale the scale for decimals that have none
+ * @param asText whether decimals without a precision are written as text
+ */
+public record DecimalTypes(int variableScale, boolean asText) {
+
+    public static final int PRECISION_MAX = 38;
+
+    private static final int INT32_DIGITS = 9;
+    private static final int INT64_DIGITS = 18;
+    private static final String PRECISION = "connect.decimal.precision";
+    private static final String AS_TEXT = "parquet.decimal.format=string";
+
+    StoredType stored(Schema schema) {
+        boolean isVariable = LogicalType.of(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
+        int scale = isVariable ? variableScale : parameter(schema, Decimal.SCALE_FIELD);
+        int declared = isVariable ? 0 : parameter(schema, PRECISION);
+        int precision = Math.max(scale, declared <= 0 ? PRECISION_MAX : declared - Math.min(0, scale));
+        if (precision > PRECISION_MAX || (asText && declared <= 0)) {
+            return TextTypes.text(schema).withHint(LogicalType.VARIABLE_SCALE_DECIMAL);
+        }
+        var type = LogicalTypeAnnotation.decimalType(Math.max(0, scale), precision);
+        String remedy = isVariable
+                ? "; set another parquet.decimal.scale, or " + AS_TEXT
+                : declared <= 0 ? "; set " + AS_TEXT : "";
+        if (precision <= INT64_DIGITS) {
+            return new StoredType(
+                    precision <= INT32_DIGITS ? PrimitiveTypeName.INT32 : PrimitiveTypeName.INT64,
+                    type,
+                    value -> unscaled(schema, value, type, remedy));
+        }
+        return new StoredType(
+                PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
+                type,
+                isVariable ? LogicalType.VARIABLE_SCALE_DECIMAL : null,
+                value -> fixed(unscaled(schema, value, type, remedy)));
+    }
+
+    private static int parameter(Schema schema, String name) {
+        String text = schema.parameters() == null ? null : schema.parameters().get(name);
+        return text == null ? 0 : Integer.parseInt(text);
+    }
+
+    private static BigInteger unscaled(Schema schema, Object value, DecimalLogicalTypeAnnotation type, String remedy)
+            throws ValueException {
+        BigDecimal number = (BigDecimal) Objects.requireNonNull(ConnectValues.toJava(schema, value));
+        boolean fitsScale =
+                number.scale() <= type.getScale() || number.stripTrailingZeros().scale() <= type.getScale();
+        if (!fitsScale
+                || (number.signum() != 0
+                        && number.precision() - number.scale() > type.getPrecision() - type.getScale())) {
+            throw new ValueException("has more digits than its column " + type + " holds" + remedy);
+        }
+        return number.setScale(type.getScale()).unscaledValue();
+    }
+
+    private static byte[] fixed(BigInteger number) {
+        byte[] digits = number.toByteArray();
+        byte[] padded = new byte[StoredType.FIXED_BYTES];
+        Arrays.fill(padded, (byte) (number.signum() < 0 ? -1 : 0));
+        System.arraycopy(digits, 0, padded, padded.length - digits.length, digits.length);
+        return padded;
+    }
+
+    static SchemaBuilder schema(int precision, int scale) {
+        return Decimal.builder(scale).parameter(PRECISION, Integer.toString(precision));
+    }
+
+    /** @param wasVariable whether the zeros at the end are only those of the column */
+    static LoadedType loaded(DecimalLogicalTypeAnnotation type, boolean isOptional, boolean wasVariable) {
+        if (!wasVariable) {
+            return LoadedType.of(
+                    schema(type.getPrecision(), type.getScale()), isOptional, value -> load(value, type.getScale()));
+        }
+        return LoadedType.ofJava(LogicalType.VARIABLE_SCALE_DECIMAL.builder(), isOptional, value -> {
+            BigDecimal shortest = load(value, type.getScale()).stripTrailingZeros();
+            return shortest.setScale(Math.max(0, shortest.scale()));
+        });
+    }
+
+    private static BigDecimal load(Object value, int scale) throws ValueException {
+        if (value instanceof Binary bytes) {
+            if (bytes.length() == 0) {
+                throw new ValueException("lacks the digits of a decimal");
+            }
+            return new BigDecimal(new BigInteger(bytes.getBytes()), scale);
+        }
+        return BigDecimal.valueOf(((Number) value).longValue(), scale);
+    }
+}

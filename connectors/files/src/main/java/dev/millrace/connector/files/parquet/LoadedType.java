@@ -1,0 +1,21 @@
+package dev.millrace.connector.files.parquet;
+
+import dev.millrace.connector.values.ConnectValues;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+
+/** The schema for the values of a column. */
+public record LoadedType(Schema schema, Conversion toConnect) {
+
+    static LoadedType of(SchemaBuilder schema, boolean isOptional, Conversion toConnect) {
+        return new LoadedType((isOptional ? schema.optional() : schema).build(), toConnect);
+    }
+
+    /** @param toJava returns a value that {@link ConnectValues#toConnect} takes */
+    static LoadedType ofJava(SchemaBuilder builder, boolean isOptional, Conversion toJava) {
+        Schema schema = (isOptional ? builder.optional() : builder).build();
+        return new LoadedType(
+                schema, value -> Objects.requireNonNull(ConnectValues.toConnect(schema, toJava.of(value))));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.millrace.connector.files.parquet;
+
+import dev.millrace.connector.values.LogicalType;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.apache.parquet.schema.Type;
+import org.apache.parquet.schema.Types;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The column for the scalar values of a schema.
+ *
+ * @param hint the type that Parquet lacks, which the file's footer names for Millrace's source
+ */
+public record StoredType(
+        PrimitiveTypeName physical,
+        @Nullable LogicalTypeAnnotation annotation,
+        @Nullable LogicalType hint,
+        Conversion toParquet) {
+
+    /** Begins the keys of hints. The column's path follows. */
+    public static final String HINT_PREFIX = "millrace.type.";
+
+    /** The length of UUIDs and of long decimals. */
+    static final int FIXED_BYTES = 16;
+
+    StoredType(PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation annotation, Conversion toParquet) {
+        this(physical, annotation, null, toParquet);
+    }
+
+    StoredType withHint(@Nullable LogicalType type) {
+        return new StoredType(physical, annotation, type, toParquet);
+    }
+
+    public Type column(String name, Type.Repetition repetition) {
+        return Types.primitive(physical, repetition)
+                .length(physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY ? FIXED_BYTES : 0)
+                .as(annotation)
+                .named(name);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.millrace.connector.files.parquet;
+
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.LogicalType;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueType;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.parquet.io.api.Binary;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.IntervalLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimeLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.jspecify.annotations.Nullable;
+
+/** Maps dates and times to Parquet's and back. As in DuckDB, the largest count and its negative are the infinities. */
+@SuppressWarnings("JavaUtilDate") // Connect's logical types are java.util.Date by contract.
+public final class TimeTypes {
+
+    private static final long JULIAN_EPOCH_DAY = 2_440_588;
+
+    private TimeTypes() {}
+
+    static StoredType stored(Schema schema) {
+        ValueType type = ValueType.of(schema);
+        if (type == ValueType.DATE) {
+            return new StoredType(
+                    PrimitiveTypeName.INT32,
+                    LogicalTypeAnnotation.dateType(),
+                    count(schema, LogicalType.DATE, Integer.MAX_VALUE));
+        }
+        TimeUnit unit = unit(schema);
+        if (type == ValueType.TIME) {
+            return new StoredType(
+                    unit == TimeUnit.MILLIS ? PrimitiveTypeName.INT32 : PrimitiveTypeName.INT64,
+                    LogicalTypeAnnotation.timeType(false, unit),
+                    count(schema, time(unit), Long.MAX_VALUE));
+        }
+        Conversion count = count(schema, timestamp(unit), Long.MAX_VALUE);
+        return new StoredType(
+                PrimitiveTypeName.INT64,
+                LogicalTypeAnnotation.timestampType(type == ValueType.TIMESTAMP, unit),
+                value -> unit == TimeUnit.MILLIS && value instanceof Date date
+                        ? (Object) date.getTime()
+                        : count.of(value));
+    }
+
+    /** Times that are text get microseconds: nanoseconds end in 2262, and many readers lack them. */
+    private static TimeUnit unit(Schema schema) {
+        return switch (schema.type() == Schema.Type.STRING
+                ? 6
+                : Objects.requireNonNull(LogicalType.of(schema)).fractionDigits()) {
+            case 3 -> TimeUnit.MILLIS;
+            case 6 -> TimeUnit.MICROS;
+            default -> TimeUnit.NANOS;
+        };
+    }
+
+    /** Debezium's types count as Parquet's do. */
+    private static Conversion count(Schema schema, LogicalType counting, long infinity) {
+        Schema counted = counting.builder().build();
+        return value -> {
+            Object time = Objects.requireNonNull(ConnectValues.toJava(schema, value));
+            if (Times.isInfinite(time)) {
+                return time.toString().startsWith("-") ? -infinity : infinity;
+            }
+            return Objects.requireNonNull(ConnectValues.toConnect(counted, time));
+        };
+    }
+
+    private static LogicalType time(TimeUnit unit) {
+        return switch (unit) {
+            case MILLIS -> LogicalType.TIME;
+            case MICROS -> LogicalType.MICRO_TIME;
+            case NANOS -> LogicalType.NANO_TIME;
+        };
+    }
+
+    private static LogicalType timestamp(TimeUnit unit) {
+        return switch (unit) {
+            case MILLIS -> LogicalType.TIMESTAMP;
+            case MICROS -> LogicalType.MICRO_TIMESTAMP;
+            case NANOS -> LogicalType.NANO_TIMESTAMP;
+        };
+    }
+
+    public static boolean isInfinite(Object count) {
+        return count instanceof Integer days
+                ? Math.abs(days) == Integer.MAX_VALUE
+                : count instanceof Long units && Math.abs(units) == Long.MAX_VALUE;
+    }
+
+    /** Returns null for a column of another type. Connect's own types, which all sinks know, are used where they hold the values. */
+    static @Nullable LoadedType loaded(PrimitiveType column, boolean isOptional, boolean hasInfinity) {
+        LogicalTypeAnnotation annotation = column.getLogicalTypeAnnotation();
+        if (annotation instanceof DateLogicalTypeAnnotation) {
+            return LoadedType.ofJava(
+                    (hasInfinity ? LogicalType.DATE : LogicalType.CONNECT_DATE).builder(),
+                    isOptional,
+                    TimeTypes::countOrInfinity);
+        }
+        if (annotation instanceof TimeLogicalTypeAnnotation type) {
+            return LoadedType.ofJava(
+                    (type.getUnit() == TimeUnit.MILLIS ? LogicalType.CONNECT_TIME : time(type.getUnit())).builder(),
+                    isOptional,
+                    value -> value);
+        }
+        if (annotation instanceof TimestampLogicalTypeAnnotation type) {
+            return loadedTimestamp(type, isOptional, hasInfinity);
+        }
+        if (annotation instanceof IntervalLogicalTypeAnnotation) {
+            return LoadedType.of(LogicalType.INTERVAL.builder(), isOptional, TimeTypes::interval);
+        }
+        return column.getPrimitiveTypeName() == PrimitiveTypeName.INT96
+                ? LoadedType.ofJava(LogicalType.ZONED_TIMESTAMP.builder(), isOptional, TimeTypes::int96)
+                : null;
+    }
+
+    private static LoadedType loadedTimestamp(
+            TimestampLogicalTypeAnnotation type, boolean isOptional, boolean hasInfinity) {
+        boolean isConnects = type.getUnit() == TimeUnit.MILLIS && type.isAdjustedToUTC() && !hasInfinity;
+        SchemaBuilder schema = (isConnects ? LogicalType.CONNECT_TIMESTAMP : timestamp(type.getUnit())).builder();
+        LoadedType general = LoadedType.ofJava(
+                type.isAdjustedToUTC() ? schema : schema.version(1), isOptional, TimeTypes::countOrInfinity);
+        return new LoadedType(general.schema(), value -> {
+            if (isInfinite(value)) {
+                return general.toConnect().of(value);
+            }
+            return isConnects ? new Date((Long) value) : value;
+        });
+    }
+
+    private static Object countOrInfinity(Object count) {
+        if (isInfinite(count)) {
+            return ((Number) count).longValue() < 0 ? Times.NEGATIVE_INFINITY : Times.INFINITY;
+        }
+        return count;
+    }
+
+    /** The timestamp of Impala and Spark: nanoseconds of the day, and a Julian day. */
+    private static Instant int96(Object value) {
+        ByteBuffer bytes = littleEndian(value);
+        return Instant.EPOCH.plusNanos(bytes.getLong()).plus(bytes.getInt() - JULIAN_EPOCH_DAY, ChronoUnit.DAYS);
+    }
+
+    private static String interval(Object value) {
+        ByteBuffer bytes = littleEndian(value);
+        long months = Integer.toUnsignedLong(bytes.getInt());
+        long days = Integer.toUnsignedLong(bytes.getInt());
+        return "P" + months + "M" + days + "D"
+                + Duration.ofMillis(Integer.toUnsignedLong(bytes.getInt()))
+                        .toString()
+                        .substring(1);
+    }
+
+    private static ByteBuffer littleEndian(Object value) {
+        return ByteBuffer.wrap(((Binary) value).getBytes()).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}

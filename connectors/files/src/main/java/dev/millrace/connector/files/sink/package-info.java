@@ -1,0 +1,2 @@
+/** The parts that both sinks share. */
+package dev.millrace.connector.files.sink;

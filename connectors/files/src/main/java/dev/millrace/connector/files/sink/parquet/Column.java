@@ -1,0 +1,200 @@
+package dev.millrace.connector.files.sink.parquet;
+
+import dev.millrace.connector.files.parquet.StoredType;
+import dev.millrace.connector.files.sink.RowBuffer;
+import dev.millrace.connector.values.Fields;
+import dev.millrace.connector.values.UnavailableValue;
+import dev.millrace.connector.values.ValueException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.parquet.io.api.Binary;
+import org.apache.parquet.io.api.RecordConsumer;
+import org.apache.parquet.schema.GroupType;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.Type;
+import org.apache.parquet.schema.Types;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the values of one schema into a row, and passes them from there to Parquet's writer. That writer can't take back half of a
+ * record, so all checks come first. In a row, each value follows a byte that says whether it is there. Immutable.
+ */
+abstract sealed class Column {
+
+    private final Type type;
+    private final boolean isRequired;
+
+    private Column(Type type) {
+        this.type = type;
+        this.isRequired = type.isRepetition(Type.Repetition.REQUIRED);
+    }
+
+    final Type type() {
+        return type;
+    }
+
+    final void encode(@Nullable Object value, RowBuffer row) throws ValueException {
+        if (value == null) {
+            if (isRequired) {
+                throw new ValueException("is null, which its column can't hold");
+            }
+            row.write(0);
+        } else if (UnavailableValue.is(value)) {
+            throw new ValueException(UnavailableValue.REASON);
+        } else {
+            row.write(1);
+            encodeValue(value, row);
+        }
+    }
+
+    /** Encodes a field; a failure names it. */
+    final void encodeField(@Nullable Object value, RowBuffer row) throws ValueException {
+        try {
+            encode(value, row);
+        } catch (ValueException e) {
+            throw e.in(type.getName());
+        }
+    }
+
+    /** Writes the fields of a group. Those after the row's end are null. */
+    static void write(List<Column> fields, ByteBuffer row, RecordConsumer out) {
+        for (int i = 0; i < fields.size() && row.hasRemaining(); i++) {
+            if (row.get() != 0) {
+                Column field = fields.get(i);
+                out.startField(field.type.getName(), i);
+                field.writeValue(row, out);
+                out.endField(field.type.getName(), i);
+            }
+        }
+    }
+
+    static List<Type> types(List<Column> columns) {
+        return columns.stream().map(Column::type).toList();
+    }
+
+    abstract void encodeValue(Object value, RowBuffer row) throws ValueException;
+
+    abstract void writeValue(ByteBuffer row, RecordConsumer out);
+
+    static final class Scalar extends Column {
+
+        private final StoredType stored;
+
+        Scalar(String name, Type.Repetition repetition, StoredType stored) {
+            super(stored.column(name, repetition));
+            this.stored = stored;
+        }
+
+        @Override
+        void encodeValue(Object value, RowBuffer row) throws ValueException {
+            Object raw = stored.toParquet().of(value);
+            switch (stored.physical()) {
+                case BOOLEAN -> row.write((Boolean) raw ? 1 : 0);
+                case INT32 -> row.room(Integer.BYTES).putInt(((Number) raw).intValue());
+                case INT64 -> row.room(Long.BYTES).putLong(((Number) raw).longValue());
+                case FLOAT -> row.room(Float.BYTES).putFloat((Float) raw);
+                case DOUBLE -> row.room(Double.BYTES).putDouble((Double) raw);
+                default -> {
+                    byte[] bytes = (byte[]) raw;
+                    row.room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+                }
+            }
+        }
+
+        @Override
+        void writeValue(ByteBuffer row, RecordConsumer out) {
+            switch (stored.physical()) {
+                case BOOLEAN -> out.addBoolean(row.get() != 0);
+                case INT32 -> out.addInteger(row.getInt());
+                case INT64 -> out.addLong(row.getLong());
+                case FLOAT -> out.addFloat(row.getFloat());
+                case DOUBLE -> out.addDouble(row.getDouble());
+                default -> {
+                    // A dictionary copies a reused array, instead of keeping the whole row.
+                    int length = row.getInt();
+                    out.addBinary(Binary.fromReusedByteArray(row.array(), row.arrayOffset() + row.position(), length));
+                    row.position(row.position() + length);
+                }
+            }
+        }
+    }
+
+    static final class Group extends Column {
+
+        private final List<Column> fields;
+
+        Group(String name, Type.Repetition repetition, List<Column> fields) {
+            super(new GroupType(repetition, name, types(fields)));
+            this.fields = fields;
+        }
+
+        static void encodeFields(List<Column> columns, Struct struct, RowBuffer row) throws ValueException {
+            List<Field> fields = struct.schema().fields();
+            for (int i = 0; i < columns.size(); i++) {
+                columns.get(i).encodeField(Fields.value(struct, fields.get(i)), row);
+            }
+        }
+
+        @Override
+        void encodeValue(Object value, RowBuffer row) throws ValueException {
+            encodeFields(fields, (Struct) value, row);
+        }
+
+        @Override
+        void writeValue(ByteBuffer row, RecordConsumer out) {
+            out.startGroup();
+            write(fields, row, out);
+            out.endGroup();
+        }
+    }
+
+    /** A list, whose entries have an element, or a map, whose entries have a key and a value. */
+    static final class Repeated extends Column {
+
+        private final Group entries;
+
+        Repeated(String name, Type.Repetition repetition, LogicalTypeAnnotation annotation, Group entries) {
+            super(Types.buildGroup(repetition)
+                    .as(annotation)
+                    .addField(entries.type())
+                    .named(name));
+            this.entries = entries;
+        }
+
+        @Override
+        void encodeValue(Object value, RowBuffer row) throws ValueException {
+            if (entries.fields.size() == 1) {
+                Collection<?> list = (Collection<?>) value;
+                row.room(Integer.BYTES).putInt(list.size());
+                for (Object element : list) {
+                    entries.fields.get(0).encode(element, row);
+                }
+                return;
+            }
+            Map<?, ?> map = (Map<?, ?>) value;
+            row.room(Integer.BYTES).putInt(map.size());
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                entries.fields.get(0).encodeField(entry.getKey(), row);
+                entries.fields.get(1).encode(entry.getValue(), row);
+            }
+        }
+
+        @Override
+        void writeValue(ByteBuffer row, RecordConsumer out) {
+            int count = row.getInt();
+            out.startGroup();
+            if (count > 0) {
+                out.startField(entries.type().getName(), 0);
+                for (int i = 0; i < count; i++) {
+                    entries.writeValue(row, out);
+                }
+                out.endField(entries.type().getName(), 0);
+            }
+            out.endGroup();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.millrace.connector.files.sink.parquet;
+
+import dev.millrace.connector.storage.sink.row.Placeholders;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.TypeNames;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the columns for fields that no struct's schema describes as a whole. Columns are only added, and types only widen. */
+final class LooseColumns {
+
+    private static final int COLUMNS_MAX = 5000;
+    private static final Schema DECIMAL =
+            TypeNames.builder("decimal").optional().build();
+    private static final Schema JSON = TypeNames.builder("json").optional().build();
+    private static final Schema TIMESTAMP =
+            TypeNames.builder("timestamp(6)").optional().build();
+    /** Each is wider than those before it. */
+    private static final List<Schema> NUMBERS =
+            List.of(Schema.OPTIONAL_INT64_SCHEMA, Schema.OPTIONAL_FLOAT64_SCHEMA, DECIMAL);
+
+    private static final JsonWriter DOCUMENTS = new JsonWriter(ValueText.COMPACT);
+
+    private LooseColumns() {}
+
+    /**
+     * Returns a struct with the known columns and those of a record: the known one, if it has them all.
+     *
+     * @param keepsTypes whether earlier rows must stay valid
+     */
+    static Schema extend(Schema known, Map<String, SchemaAndValue> fields, boolean keepsTypes) throws ValueException {
+        Map<String, Schema> changed = new LinkedHashMap<>();
+        fields.forEach((name, field) -> {
+            Schema before = known.field(name) == null ? null : known.field(name).schema();
+            Schema needed = field.schema() == null ? widened(before, field.value()) : field.schema();
+            if (needed != null && !needed.equals(before) && (before == null || !keepsTypes)) {
+                changed.put(name, needed);
+            }
+        });
+        if (known.fields().isEmpty() && changed.isEmpty()) {
+            fields.keySet().forEach(name -> changed.put(name, Schema.OPTIONAL_STRING_SCHEMA)); // A file needs a column.
+        }
+        return changed.isEmpty() ? known : with(known, changed);
+    }
+
+    private static Schema with(Schema known, Map<String, Schema> changed) throws ValueException {
+        Map<String, Schema> all = new LinkedHashMap<>();
+        known.fields().forEach(field -> all.put(field.name(), field.schema()));
+        all.putAll(changed);
+        if (all.size() > COLUMNS_MAX) {
+            throw new ValueException(
+                    "makes more than " + COLUMNS_MAX + " different fields; name those to write in fields");
+        }
+        SchemaBuilder struct = SchemaBuilder.struct();
+        all.forEach(struct::field);
+        return struct.build();
+    }
+
+    /** Returns null while a field has had no value. */
+    private static @Nullable Schema widened(@Nullable Schema before, @Nullable Object value) {
+        if (value == null) {
+            return before;
+        }
+        Schema own = typeOf(value);
+        if (before == null || before.equals(own)) {
+            return own;
+        }
+        return NUMBERS.contains(before) && NUMBERS.contains(own)
+                ? NUMBERS.get(Math.max(NUMBERS.indexOf(before), NUMBERS.indexOf(own)))
+                : JSON;
+    }
+
+    private static Schema typeOf(Object value) {
+        if (value instanceof BigDecimal || value instanceof BigInteger) {
+            return DECIMAL;
+        }
+        if (value instanceof Number) {
+            return value instanceof Double || value instanceof Float
+                    ? Schema.OPTIONAL_FLOAT64_SCHEMA
+                    : Schema.OPTIONAL_INT64_SCHEMA;
+        }
+        if (value instanceof Boolean) {
+            return Schema.OPTIONAL_BOOLEAN_SCHEMA;
+        }
+        if (value instanceof byte[] || value instanceof ByteBuffer) {
+            return Schema.OPTIONAL_BYTES_SCHEMA;
+        }
+        if (value instanceof Date) {
+            return TIMESTAMP;
+        }
+        return value instanceof String ? Schema.OPTIONAL_STRING_SCHEMA : JSON;
+    }
+
+    /** Converts a field exactly to the type of its column. */
+    static @Nullable Object value(Field column, @Nullable SchemaAndValue field) throws ValueException {
+        if (field == null || field.value() == null) {
+            return null;
+        }
+        if (column.schema().equals(field.schema())) {
+            return field.value();
+        }
+        try {
+            Placeholders.requireNone(field.value());
+            return column.schema().equals(JSON)
+                    ? DOCUMENTS.text(field.schema(), field.value())
+                    : ConnectValues.toConnect(column.schema(), ConnectValues.toJava(field.schema(), field.value()));
+        } catch (ValueException e) {
+            throw e.in(column.name());
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.millrace.connector.files.sink.parquet;
+
+import dev.millrace.connector.files.parquet.DecimalTypes;
+import dev.millrace.connector.files.sink.RecordFields;
+import dev.millrace.connector.files.sink.RowBuffer;
+import dev.millrace.connector.storage.sink.FileLayout;
+import dev.millrace.connector.storage.sink.RowEncoder;
+import dev.millrace.connector.storage.sink.SinkConfig;
+import dev.millrace.connector.storage.sink.SinkFormat;
+import dev.millrace.connector.storage.sink.SinkSettings;
+import dev.millrace.connector.storage.sink.row.RecordColumns;
+import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+
+/** Writes Parquet files. A record with another schema begins another file. */
+public final class ParquetSinkFormat implements SinkFormat {
+
+    private static final String CODEC = "parquet.codec";
+    private static final String ROW_GROUP_BYTES = "parquet.block.size";
+    private static final String DECIMAL_SCALE = "parquet.decimal.scale";
+    private static final String DECIMAL_FORMAT = "parquet.decimal.format";
+
+    public static final ConfigDef DEFINITION = SinkSettings.definition(".parquet")
+            .define(
+                    CODEC,
+                    ConfigDef.Type.STRING,
+                    "snappy",
+                    ConfigDef.CaseInsensitiveValidString.in("none", "snappy", "gzip", "zstd"),
+                    Importance.MEDIUM,
+                    "The compression of pages: none, snappy, gzip or zstd.")
+            .define(
+                    ROW_GROUP_BYTES,
+                    ConfigDef.Type.INT,
+                    16 << 20,
+                    ConfigDef.Range.between(1 << 10, 1 << 29),
+                    Importance.LOW,
+                    "The size of a row group in bytes. Writing one takes up to three times as much memory.")
+            .define(
+                    DECIMAL_SCALE,
+                    ConfigDef.Type.INT,
+                    18,
+                    ConfigDef.Range.between(0, DecimalTypes.PRECISION_MAX),
+                    Importance.LOW,
+                    "The digits after the point, of 38, for decimals without a fixed scale.")
+            .define(
+                    DECIMAL_FORMAT,
+                    ConfigDef.Type.STRING,
+                    "decimal",
+                    ConfigDef.ValidString.in("decimal", "string"),
+                    Importance.LOW,
+                    "The column for decimals without a precision: decimal, or string, which holds any digits.");
+
+    /** The file of a table that has had only tombstones. */
+    private static final Schema NO_ROWS =
+            SchemaBuilder.struct().field("value", Schema.OPTIONAL_STRING_SCHEMA).build();
+
+    private static final int COLUMN_BYTES = 256;
+
+    private final SinkConfig config;
+    private final CompressionCodecName codec;
+    private final long rowGroupBytes;
+    private final DecimalTypes decimals;
+    private final RowBuffer row = new RowBuffer();
+
+    public ParquetSinkFormat(Map<String, String> given) {
+        var settings = new AbstractConfig(DEFINITION, given, false);
+        String name = settings.getString(CODEC).toUpperCase(Locale.ROOT);
+        config = new SinkConfig(settings);
+        codec = name.equals("NONE") ? CompressionCodecName.UNCOMPRESSED : CompressionCodecName.valueOf(name);
+        rowGroupBytes = settings.getInt(ROW_GROUP_BYTES);
+        decimals = new DecimalTypes(
+                settings.getInt(DECIMAL_SCALE),
+                settings.getString(DECIMAL_FORMAT).equals("string"));
+    }
+
+    @Override
+    public SinkConfig config() {
+        return config;
+    }
+
+    @Override
+    public RowEncoder newEncoder(boolean isTable) {
+        return new Encoder(isTable);
+    }
+
+    /** A full row group is copied to a buffer, which grows by doubling. */
+    @Override
+    public long writerBytes() {
+        return 3 * rowGroupBytes;
+    }
+
+    private ParquetLayout layoutOf(Schema struct, boolean allOptional) {
+        return new ParquetLayout(new FileSchema(struct, allOptional, decimals), codec, rowGroupBytes);
+    }
+
+    private final class Encoder implements RowEncoder {
+
+        private final boolean isTable;
+        private Schema schema = SchemaBuilder.struct().build();
+        private boolean isLoose;
+        private ParquetLayout layout = layoutOf(NO_ROWS, true);
+
+        Encoder(boolean isTable) {
+            this.isTable = isTable;
+        }
+
+        @Override
+        public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
+            row.clear();
+            try {
+                if (!isTable
+                        && columns.isWholeValue()
+                        && record.value() instanceof Struct struct
+                        && ValueText.isNested(struct)
+                        && !struct.schema().fields().isEmpty()) {
+                    encodeStruct(struct);
+                } else {
+                    encodeFields(RecordFields.of(record, columns));
+                }
+            } catch (ValueException e) {
+                throw new RecordException(e.getMessage());
+            }
+            return row.toBytes();
+        }
+
+        private void encodeStruct(Struct struct) throws ValueException {
+            ParquetLayout needed = layoutFor(struct.schema().schema(), false);
+            Column.Group.encodeFields(needed.schema().columns(), struct, row);
+            use(struct.schema().schema(), false, needed);
+        }
+
+        private void encodeFields(Map<String, SchemaAndValue> fields) throws ValueException {
+            Schema extended = LooseColumns.extend(schema, fields, isTable);
+            ParquetLayout needed = layoutFor(extended, true);
+            for (Field column : extended.fields()) {
+                needed.schema()
+                        .columns()
+                        .get(column.index())
+                        .encodeField(LooseColumns.value(column, fields.get(column.name())), row);
+            }
+            use(extended, true, needed);
+        }
+
+        private ParquetLayout layoutFor(Schema struct, boolean loose) {
+            return loose == isLoose && struct.equals(schema) ? layout : layoutOf(struct, loose);
+        }
+
+        private void use(Schema struct, boolean loose, ParquetLayout needed) {
+            schema = struct;
+            isLoose = loose;
+            layout = needed;
+        }
+
+        @Override
+        public FileLayout layout() {
+            return layout;
+        }
+
+        @Override
+        public long heldBytes() {
+            return (long) schema.fields().size() * COLUMN_BYTES;
+        }
+    }
+}

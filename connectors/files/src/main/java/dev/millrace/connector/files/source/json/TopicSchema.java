@@ -1,0 +1,98 @@
+package dev.millrace.connector.files.source.json;
+
+import dev.millrace.connector.files.source.json.frame.Frame;
+import dev.millrace.connector.files.source.json.frame.FramePosition;
+import dev.millrace.connector.files.source.json.type.DetectedTypes;
+import dev.millrace.connector.files.source.json.type.RecordDecoder;
+import dev.millrace.connector.storage.source.format.RecordShape;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.values.Printable;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+
+/** Owns the schema of a task's records, and extends it for a record that does not fit. One thread at a time. */
+final class TopicSchema {
+
+    private final JsonSettings settings;
+    private final DetectedTypes types;
+    private RecordDecoder decoder;
+    private final boolean detects;
+    private @Nullable RecordShape shape;
+    private String stored = "";
+    private boolean isRestored;
+    private boolean needsSurvey;
+
+    TopicSchema(JsonSettings settings) {
+        RecordDecoder selected = settings.selectedFields();
+        this.settings = settings;
+        this.types = new DetectedTypes(settings.declared());
+        this.detects = selected == null;
+        this.needsSurvey = detects;
+        this.decoder = selected == null ? types.settle(false) : selected;
+    }
+
+    void restore(String storedTypes) {
+        if (detects) {
+            types.restore(storedTypes);
+            isRestored = true;
+            needsSurvey = false;
+        }
+    }
+
+    /** Returns the types for a source offset; empty if none are detected. */
+    String stored() {
+        return stored;
+    }
+
+    /** Returns null for a record that needs {@link #extend}. */
+    @Nullable
+    Struct decode(Frame record) throws MalformedRowException, UnavailableException {
+        if (needsSurvey || isRestored) {
+            settle(needsSurvey && new JsonSurvey(settings, types).ofInput());
+            needsSurvey = false;
+            isRestored = false;
+        }
+        return decoder.decode(record);
+    }
+
+    /** Extends the types by a record. They take effect with {@link #decodeExtended}. */
+    void extend(Frame record) throws MalformedRowException {
+        types.observe(record);
+    }
+
+    /** Extends the types by the next records of a file. */
+    void extend(Location file, FramePosition from) throws UnavailableException {
+        new JsonSurvey(settings, types).ofFile(file, from);
+    }
+
+    Struct decodeExtended(Frame record) throws MalformedRowException {
+        settle(false);
+        return Objects.requireNonNull(decoder.decode(record), "the types hold each record that they have observed");
+    }
+
+    private void settle(boolean isComplete) {
+        decoder = types.settle(isComplete);
+        stored = types.stored();
+        shape = null;
+    }
+
+    /** @throws MalformedRowException while no record has had the fields for key and time */
+    RecordShape shape() throws MalformedRowException {
+        if (shape == null) {
+            try {
+                shape = new RecordShape(
+                        decoder.schema(), settings.key(), settings.files().timestampField());
+            } catch (IllegalArgumentException e) {
+                throw new MalformedRowException(Printable.line(String.valueOf(e.getMessage())));
+            }
+        }
+        return shape;
+    }
+
+    long slots() {
+        return decoder.slots();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.millrace.connector.files.source.json.frame;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.values.ValueException;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes of a record in UTF-8, valid until the next one is read.
+ *
+ * @param offset its position in the file
+ * @param line its first line, counted from 1
+ * @param problem null if the bytes have the brackets of an object
+ */
+public record Frame(
+        byte[] bytes,
+        int start,
+        int length,
+        long offset,
+        long line,
+        @Nullable String problem) {
+
+    static final String NO_OBJECT = "is no JSON object";
+
+    /** Reads an object from its first token. */
+    public interface Reading<T> {
+        T of(JsonParser json) throws IOException, ValueException;
+    }
+
+    public String text() {
+        return new String(bytes, start, length, UTF_8);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.millrace.connector.files.source.json.frame;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.values.JsonReader;
+import dev.millrace.connector.values.ValueException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Parses one record after the other with the same parser: making one takes as long as a short record. One thread. */
+public final class FrameParser {
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(JsonReader.DEPTH_MAX)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    /** Has the bytes of the current record. The parser reads no further than an object's end. */
+    private static final class Input extends ByteArrayInputStream {
+
+        Input() {
+            super(new byte[0]);
+        }
+
+        void show(Frame record) {
+            buf = record.bytes();
+            pos = record.start();
+            count = record.start() + record.length();
+        }
+    }
+
+    private final Input input = new Input();
+    /** Null after a record that was not read to its end. */
+    private @Nullable JsonParser ready;
+
+    /** Parses a record. The reason of a failure has none of its values. */
+    public <T> T read(Frame record, Frame.Reading<T> reading) throws MalformedRowException {
+        if (record.problem() != null) {
+            throw new MalformedRowException(record.problem(), record.text());
+        }
+        try {
+            input.show(record);
+            JsonParser json = ready == null ? JSON.createParser(input) : ready;
+            ready = null;
+            json.nextToken();
+            T value = readWhole(reading, json);
+            ready = json;
+            return value;
+        } catch (ValueException e) {
+            throw new MalformedRowException(e.getMessage());
+        } catch (StreamConstraintsException | NumberFormatException e) {
+            throw new MalformedRowException(
+                    String.valueOf(e.getMessage()).contains("nesting depth")
+                            ? "is nested more than " + JsonReader.DEPTH_MAX + " levels deep"
+                            : "has a number or a name that is too long");
+        } catch (IOException e) {
+            throw invalid(record, e);
+        }
+    }
+
+    /** A broken syntax is the cause to name, also after a value that does not fit. */
+    private static <T> T readWhole(Frame.Reading<T> reading, JsonParser json) throws IOException, ValueException {
+        try {
+            return reading.of(json);
+        } catch (ValueException e) {
+            while (json.nextToken() != null) {
+                json.skipChildren();
+            }
+            throw e;
+        }
+    }
+
+    private static MalformedRowException invalid(Frame record, IOException failure) {
+        if (!ByteBuffer.wrap(record.bytes(), record.start(), record.length()).equals(UTF_8.encode(record.text()))) {
+            return new MalformedRowException("has bytes that are not UTF-8; save the file as UTF-8");
+        }
+        String detail =
+                failure instanceof JsonProcessingException json ? json.getOriginalMessage() : failure.getMessage();
+        return new MalformedRowException(
+                "is no valid JSON",
+                String.valueOf(detail)
+                        .split(" \\(code|: ", 2)[0]
+                        .replace("('", "")
+                        .replace("'", ""));
+    }
+}

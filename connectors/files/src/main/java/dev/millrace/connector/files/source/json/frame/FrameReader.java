@@ -1,0 +1,144 @@
+package dev.millrace.connector.files.source.json.frame;
+
+import java.io.IOException;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.charset.Charset;
+import org.jspecify.annotations.Nullable;
+
+/** Splits a text into objects: one in each line, indented ones, or the elements of an array. One thread. */
+public final class FrameReader {
+
+    /** RFC 7464 puts it before each record. */
+    private static final int RECORD_SEPARATOR = 0x1E;
+
+    private static final int DOS_END_OF_FILE = 0x1A;
+    private static final int MARK_BYTES = 3;
+
+    /**
+     * @param bytesMax a longer record is malformed
+     * @param endIsFinal whether the text's end ends its last record; otherwise that waits for more bytes
+     * @param goesOn whether records after a malformed one are read
+     */
+    public record Rules(int bytesMax, boolean endIsFinal, boolean goesOn) {}
+
+    private final TextWindow text;
+    private final ObjectScan scan;
+    private final Rules rules;
+    private boolean isInArray;
+    private boolean isDone;
+    private FramePosition position;
+
+    /** @param channel at the position */
+    public FrameReader(ReadableByteChannel channel, Charset charset, FramePosition position, Rules rules) {
+        this.text = new TextWindow(channel, charset, position.offset(), position.lines());
+        this.scan = new ObjectScan(text, rules.bytesMax());
+        this.rules = rules;
+        this.position = position;
+        this.isInArray = position.isInArray();
+    }
+
+    /** Returns the place after the last frame. It is before an array's end, where a later version of the file may go on. */
+    FramePosition position() {
+        return position;
+    }
+
+    /** Returns null when there is no further complete record. */
+    @Nullable
+    Frame next() throws IOException {
+        Frame frame = isDone ? null : read();
+        if (frame == null) {
+            isDone = true;
+        } else {
+            position = new FramePosition(text.offset(), text.lines(), isInArray, 0);
+        }
+        return frame;
+    }
+
+    private @Nullable Frame read() throws IOException {
+        int first = skipToRecord();
+        if (first == TextWindow.END) {
+            boolean isCutOff = isInArray;
+            isInArray = false;
+            return isCutOff ? malformed("the file ends within its array", false) : null;
+        }
+        if (first != '{') {
+            return malformed(Frame.NO_OBJECT, isInArray);
+        }
+        int length = scan.length();
+        return switch (length) {
+            case ObjectScan.TOO_LONG -> malformed("is longer than row.max.bytes=" + rules.bytesMax(), isInArray);
+            case ObjectScan.INCOMPLETE ->
+                rules.endIsFinal() ? malformed("lacks a closing quote or bracket", false) : null;
+            case ObjectScan.BROKEN -> malformed("lacks a closing quote or bracket", false);
+            default ->
+                isInArray || standsAlone(length)
+                        ? object(length)
+                        : malformed("has text after the end of its object", false);
+        };
+    }
+
+    private int skipToRecord() throws IOException {
+        while (true) {
+            int c = text.peek(0);
+            if (TextWindow.isSpace(c) || c == ',' || c == RECORD_SEPARATOR || c == DOS_END_OF_FILE) {
+                text.skip(1);
+            } else if (isInArray ? c == ']' : c == '[' && opensRecords()) {
+                isInArray = !isInArray;
+                text.skip(1);
+            } else if (isByteOrderMark(0)) {
+                text.skip(MARK_BYTES); // Files that were joined have several.
+            } else {
+                return c;
+            }
+        }
+    }
+
+    private boolean isByteOrderMark(int index) throws IOException {
+        return text.peek(index) == 0xEF && text.peek(index + 1) == 0xBB && text.peek(index + 2) == 0xBF;
+    }
+
+    /** A line such as {@code [INFO] started} does not. */
+    private boolean opensRecords() throws IOException {
+        int next = 1;
+        while (next < rules.bytesMax() && TextWindow.isSpace(text.peek(next))) {
+            next++;
+        }
+        int c = text.peek(next);
+        return c == '{' || c == ']' || c == TextWindow.END;
+    }
+
+    /** Returns whether only another object follows in an object's line. Else a stray brace has ended it early. */
+    private boolean standsAlone(int length) throws IOException {
+        int next = length;
+        while (next - length < rules.bytesMax() && (TextWindow.isBlank(text.peek(next)) || text.peek(next) == ',')) {
+            next++;
+        }
+        return text.peek(next) < ' ' || text.peek(next) == '{' || isByteOrderMark(next);
+    }
+
+    private Frame object(int length) {
+        var frame = new Frame(text.array(), text.start(), length, text.offset(), text.lines() + 1, null);
+        if (scan.spansLines()) {
+            text.skip(length);
+        } else {
+            text.skipInLine(length);
+        }
+        return frame;
+    }
+
+    private @Nullable Frame malformed(String problem, boolean isElement) throws IOException {
+        long offset = text.offset();
+        long line = text.lines() + 1;
+        var bad = new BadText(text, rules.goesOn());
+        if (isElement) {
+            bad.skipElement();
+        } else {
+            bad.skipLines();
+        }
+        isDone = bad.isGivenUp();
+        byte[] bytes = bad.bytes();
+        return rules.endIsFinal() || text.peek(0) != TextWindow.END
+                ? new Frame(bytes, 0, bytes.length, offset, line, problem)
+                : null;
+    }
+}

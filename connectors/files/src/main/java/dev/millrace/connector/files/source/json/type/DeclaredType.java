@@ -1,0 +1,75 @@
+package dev.millrace.connector.files.source.json.type;
+
+import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.connector.storage.text.WrittenTime;
+import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.connector.values.Conversions;
+import dev.millrace.connector.values.JsonReader;
+import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import dev.millrace.connector.values.ValueType;
+import java.io.IOException;
+import java.time.temporal.ChronoField;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.data.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A type from the settings. A value is converted exactly, or is malformed.
+ *
+ * @param time the format of times; null for ISO 8601
+ */
+public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
+
+    private static final JsonWriter DOCUMENTS = new JsonWriter(ValueText.COMPACT);
+    private static final Set<ValueType> WITH_FORMAT =
+            Set.of(ValueType.INT64, ValueType.DATE, ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP);
+
+    /** @throws IllegalArgumentException for a format of a type without times */
+    public DeclaredType {
+        if (time != null && !WITH_FORMAT.contains(ValueType.of(schema))) {
+            throw new IllegalArgumentException("a field with a format must be int64, a timestamp or date");
+        }
+    }
+
+    /** Reads a value that is not null. */
+    Object read(JsonParser json) throws IOException, ValueException {
+        return switch (ValueType.of(schema)) {
+            case JSON -> JsonText.of(json);
+            case STRING -> json.currentToken().isScalarValue() ? json.getText() : JsonText.of(json);
+            default -> convert(Objects.requireNonNull(JsonReader.read(json)));
+        };
+    }
+
+    /** Converts a result of {@link JsonReader}. */
+    public Object convert(Object value) throws ValueException {
+        if (ValueType.of(schema) == ValueType.JSON) {
+            return DOCUMENTS.text(null, value);
+        }
+        return Objects.requireNonNull(
+                ConnectValues.toConnect(schema, time == null ? value : parse(time, Conversions.toText(value))));
+    }
+
+    private Object parse(TimeFormat format, String text) throws ValueException {
+        try {
+            WrittenTime written = format.read(text);
+            if (written.isCut()) {
+                throw new ValueException("has more than 9 digits after the second");
+            }
+            if (ValueType.of(schema) == ValueType.INT64) {
+                Times.requireFractionDigits(written.local().get(ChronoField.NANO_OF_SECOND), 3);
+                return format.instant(written).toEpochMilli();
+            }
+            return ValueType.of(schema) == ValueType.DATE ? written.local() : format.instant(written);
+        } catch (MalformedRowException e) {
+            throw new ValueException(e.reason());
+        } catch (ArithmeticException e) {
+            throw new ValueException("is beyond the range of timestamps");
+        }
+    }
+}

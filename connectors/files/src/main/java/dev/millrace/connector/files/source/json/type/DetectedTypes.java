@@ -1,0 +1,177 @@
+package dev.millrace.connector.files.source.json.type;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.millrace.connector.files.source.json.frame.Frame;
+import dev.millrace.connector.files.source.json.frame.FrameParser;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.ValueException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Owns the types of a task's records. Records add fields and widen numbers. Values of different kinds make a field JSON text until
+ * it is {@linkplain #settle settled}, and are malformed afterwards. One thread at a time.
+ */
+public final class DetectedTypes {
+
+    private static final int FIELDS_MAX = 5000;
+
+    /** A nested object with more names uses data as names. It stays JSON text, and so does all that is deeper. */
+    private static final int NESTED_FIELDS_MAX = 200;
+
+    private static final int TYPED_DEPTH_MAX = 20;
+
+    private final TypeNode root = new TypeNode("", 0);
+    private final Map<String, DeclaredType> declared;
+    private final Set<String> unseen;
+    private final Set<String> restored = new HashSet<>();
+    /** Takes back the changes of the current record. */
+    private final Deque<Runnable> undo = new ArrayDeque<>();
+
+    private final List<String> mixed = new ArrayList<>();
+    private final FrameParser parser = new FrameParser();
+    private int fieldCount;
+
+    /** @param declared by the fields' paths */
+    public DetectedTypes(Map<String, DeclaredType> declared) {
+        this.declared = declared;
+        this.unseen = new TreeSet<>(declared.keySet());
+        root.traits = Traits.OBJECT;
+    }
+
+    /** Returns the declared fields that no observed record has had. */
+    public Set<String> unseen() {
+        return unseen;
+    }
+
+    /** Adds the result of {@link #stored}. */
+    public void restore(String stored) {
+        if (restored.add(stored)) {
+            StoredTypes.addTo(root, stored);
+            root.settle(true);
+            fieldCount = root.fieldCount();
+        }
+    }
+
+    public String stored() {
+        return StoredTypes.text(root);
+    }
+
+    /**
+     * Fixes the types, and returns their decoder.
+     *
+     * @param isComplete whether the whole input has been observed
+     */
+    public RecordDecoder settle(boolean isComplete) {
+        root.settle(isComplete);
+
+        return new DetectedFields(root, declared);
+    }
+
+    /** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
+    public List<String> observe(Frame record) throws MalformedRowException {
+        undo.clear();
+        mixed.clear();
+        int countBefore = fieldCount;
+        try {
+            parser.read(record, json -> {
+                observeFields(root, json);
+                return root;
+            });
+        } catch (MalformedRowException e) {
+            undo.forEach(Runnable::run);
+            fieldCount = countBefore;
+            throw e;
+        }
+
+        return mixed;
+    }
+
+    private void observeValue(TypeNode node, JsonParser json) throws IOException, ValueException {
+        if (!declared.isEmpty() && declared.containsKey(node.path)) {
+            unseen.remove(node.path);
+            json.skipChildren();
+            return;
+        }
+        long traits = Traits.of(json);
+        if ((node.traits | traits) != node.traits && !Traits.isMixed(node.traits)) {
+            widen(node, traits);
+        }
+        if (Traits.isMixed(node.traits)) {
+            json.skipChildren();
+        } else if (traits == Traits.OBJECT) {
+            observeFields(node, json);
+        } else if (traits == Traits.ARRAY) {
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                observeValue(node.elements(), json);
+            }
+        }
+    }
+
+    private void widen(TypeNode node, long traits) throws ValueException {
+        if (Traits.isMixed(node.traits | traits)) {
+            if (node.isSettled) {
+                throw new ValueException("is no " + node.typeName() + ", the type of the first rows (field."
+                                + Printable.line(node.path) + ".type=json would hold it)")
+                        .in(node.path);
+            }
+            mixed.add(node.path);
+        }
+        if (!node.isSettled || !Traits.fitsScale(traits, node.traits)) {
+            add(node, node.depth > TYPED_DEPTH_MAX ? Traits.ANY : traits);
+        }
+    }
+
+    private void add(TypeNode node, long traits) {
+        long before = node.traits;
+        undo.push(() -> node.traits = before);
+        if (Traits.isMixed(before | traits)) {
+            fieldCount -= node.fieldCount();
+        }
+        node.traits |= traits;
+    }
+
+    private void observeFields(TypeNode node, JsonParser json) throws IOException, ValueException {
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            json.nextToken();
+            TypeNode field = node.traits == Traits.OBJECT ? field(node, name) : null;
+            if (field == null) {
+                json.skipChildren();
+            } else {
+                observeValue(field, json);
+            }
+        }
+    }
+
+    /** Returns null if the object has become JSON text. */
+    private @Nullable TypeNode field(TypeNode node, String name) throws ValueException {
+        TypeNode known = node.fields.get(name);
+        if (known != null) {
+            return known;
+        }
+        if (node.depth > 0 && (name.isEmpty() || node.fields.size() >= NESTED_FIELDS_MAX || fieldCount >= FIELDS_MAX)) {
+            add(node, Traits.ANY);
+            return null;
+        }
+        if (name.isEmpty()) {
+            throw new ValueException("has a field without a name");
+        }
+        if (node.fields.size() >= FIELDS_MAX) {
+            throw new ValueException(
+                    "makes more than " + FIELDS_MAX + " different fields; name those to read in fields");
+        }
+        fieldCount++;
+        undo.push(() -> node.fields.remove(name));
+        return node.field(name);
+    }
+}

@@ -1,0 +1,2 @@
+/** The parts that both sources share. */
+package dev.millrace.connector.files.source;

@@ -1,0 +1,235 @@
+package dev.millrace.connector.files.source.parquet;
+
+import dev.millrace.connector.files.parquet.Codecs;
+import dev.millrace.connector.storage.source.format.RecordShape;
+import dev.millrace.connector.storage.source.format.RowCursor;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.values.Printable;
+import dev.millrace.connector.values.ValueException;
+import dev.millrace.connector.values.ValueText;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.parquet.ParquetReadOptions;
+import org.apache.parquet.conf.PlainParquetConfiguration;
+import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.FileMetaData;
+import org.apache.parquet.io.ColumnIOFactory;
+import org.apache.parquet.io.RecordReader;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a Parquet file. One row group is in memory at a time. A row's checksum and offset are those of its group. */
+final class ParquetRows implements RowCursor {
+
+    /** The limit for a row group and the pages that one row makes the reader uncompress. */
+    private static final long MEMORY_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
+
+    private static final int ALLOCATION_BYTES = 1 << 20;
+    /** The memory of a value without its characters. */
+    private static final int VALUE_BYTES = 32;
+
+    private final Location path;
+    private final ParquetInput input;
+    private final ParquetFileReader reader;
+    private final RowAssembly assembly;
+    private final RecordShape shape;
+    private @Nullable RecordReader<Struct> group;
+    private int nextGroup;
+    private long rowsToGroupEnd;
+    private long groupStart;
+    private long groupBytes;
+    private long groupCrc;
+    private long pageBytes;
+    private long recordBytes;
+    private long rows;
+    private long offset;
+    private @Nullable Struct value;
+    private @Nullable ValueException failure;
+
+    /** @param constants further fields of text */
+    ParquetRows(
+            Location path,
+            ParquetInput input,
+            Map<String, @Nullable String> constants,
+            Function<Schema, RecordShape> shapes,
+            @Nullable FilePosition position)
+            throws IOException {
+        this.path = path;
+        this.input = input;
+        this.rows = position == null ? 0 : position.rows();
+        this.offset = position == null ? 0 : position.offset();
+        try {
+            reader = ParquetFileReader.open(
+                    input,
+                    ParquetReadOptions.builder(new PlainParquetConfiguration())
+                            .withCodecFactory(new Codecs(this::reserve))
+                            .withMaxAllocationInBytes(ALLOCATION_BYTES)
+                            .usePageChecksumVerification()
+                            .build());
+            assembly = new RowAssembly(reader.getFooter(), constants);
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
+        input.takeCrc();
+        requireCodecs();
+        shape = shapes.apply(assembly.schema());
+    }
+
+    private void requireCodecs() {
+        for (BlockMetaData rowGroup : reader.getRowGroups()) {
+            for (ColumnChunkMetaData column : rowGroup.getColumns()) {
+                if (!Codecs.READABLE.contains(column.getCodec())) {
+                    throw new ConnectException(path + " is compressed with " + column.getCodec()
+                            + "; write it with snappy, zstd, gzip or lz4_raw");
+                }
+            }
+        }
+    }
+
+    private void reserve(int bytes) {
+        pageBytes += bytes;
+        if (exceedsMemory()) {
+            throw new IllegalStateException("the row group exceeds the memory");
+        }
+    }
+
+    private boolean exceedsMemory() {
+        return groupBytes + pageBytes > MEMORY_BYTES_MAX;
+    }
+
+    private ConnectException damaged(Exception cause) throws IOException {
+        input.rethrowReadFailure();
+        if (exceedsMemory()) {
+            return new ConnectException(
+                    path + " has a row group that takes more than " + (MEMORY_BYTES_MAX >> 20)
+                            + " MB, which is half of the heap; write smaller row groups, or give Java a larger heap (MILLRACE_HEAP)");
+        }
+        String reason = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+        return new ConnectException(
+                path + " can't be read as Parquet after row " + rows + " (" + Printable.line(reason)
+                        + "); write or copy it again",
+                cause);
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        try {
+            while (rows >= rowsToGroupEnd) {
+                if (nextGroup == reader.getRowGroups().size()) {
+                    return false;
+                }
+                enter(nextGroup++);
+            }
+            read();
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
+        rows++;
+        return true;
+    }
+
+    private void read() {
+        pageBytes = 0;
+        value = Objects.requireNonNull(group).read();
+        failure = assembly.takeFailure();
+    }
+
+    /** Loads a row group, unless all its rows were read before. */
+    private void enter(int index) throws IOException {
+        BlockMetaData block = reader.getRowGroups().get(index);
+        long readBefore = rows - rowsToGroupEnd;
+        rowsToGroupEnd += block.getRowCount();
+        if (rows >= rowsToGroupEnd) {
+            return;
+        }
+        group = null;
+        groupStart = block.getStartingPos();
+        groupBytes = block.getCompressedSize();
+        pageBytes = 0;
+        reserve(0);
+        FileMetaData file = reader.getFileMetaData();
+        group = new ColumnIOFactory(file.getCreatedBy())
+                .getColumnIO(file.getSchema())
+                .getRecordReader(reader.readRowGroup(index), assembly);
+        groupCrc = input.takeCrc();
+        offset = Math.min(groupStart + groupBytes, input.getLength());
+        recordBytes = block.getColumns().stream()
+                        .mapToLong(column -> column.getValueCount() * VALUE_BYTES + column.getTotalUncompressedSize())
+                        .sum()
+                / block.getRowCount();
+        for (long i = 0; i < readBefore; i++) {
+            read();
+        }
+    }
+
+    @Override
+    public Struct value() throws MalformedRowException {
+        if (failure != null) {
+            throw new MalformedRowException(failure.getMessage());
+        }
+        return Objects.requireNonNull(value);
+    }
+
+    @Override
+    public RecordShape shape() {
+        return shape;
+    }
+
+    @Override
+    public long line() {
+        return rows;
+    }
+
+    @Override
+    public long start() {
+        return groupStart;
+    }
+
+    /** Returns the fields that could be read. */
+    @Override
+    public String text() {
+        try {
+            return ValueText.COMPACT.of(null, Objects.requireNonNull(value));
+        } catch (ValueException e) {
+            return String.valueOf(value);
+        }
+    }
+
+    @Override
+    public long crc() {
+        return groupCrc;
+    }
+
+    @Override
+    public long recordBytes() {
+        return recordBytes;
+    }
+
+    @Override
+    public long offset() {
+        return offset;
+    }
+
+    @Override
+    public long linesBefore() {
+        return rows;
+    }
+
+    @Override
+    public Map<String, Object> layout() {
+        return Map.of();
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.millrace.connector.files.source.parquet;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connector.files.source.RecordKey;
+import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.connector.storage.source.format.RecordShape;
+import dev.millrace.connector.storage.source.format.RowCursor;
+import dev.millrace.connector.storage.source.format.SourceFile;
+import dev.millrace.connector.storage.source.format.SourceFormat;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.values.Printable;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads Parquet files, each with its own schema. */
+public final class ParquetSourceFormat implements SourceFormat {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParquetSourceFormat.class);
+
+    private static final String FOLDER_FIELDS = "partition.fields.enabled";
+    private static final String MAGIC = "PAR1";
+    /** The magic at both ends, and the footer's length. */
+    private static final int FILE_BYTES_MIN = 12;
+
+    private final SourceConfig config;
+    private final KeyShape key;
+    private final boolean hasFolderFields;
+    private @Nullable Location awaited;
+
+    public ParquetSourceFormat(Map<String, String> given) {
+        var settings = new AbstractConfig(definition(), given, false);
+        config = new SourceConfig(settings);
+        key = RecordKey.of(settings);
+        hasFolderFields = settings.getBoolean(FOLDER_FIELDS);
+    }
+
+    public static ConfigDef definition() {
+        return RecordKey.define(FileSettings.definition("(?i).*\\.parquet"))
+                .define(
+                        FOLDER_FIELDS,
+                        ConfigDef.Type.BOOLEAN,
+                        true,
+                        Importance.LOW,
+                        "Whether a folder such as day=2026-03-01 adds a field of text, unless the file has it.");
+    }
+
+    @Override
+    public SourceConfig config() {
+        return config;
+    }
+
+    @Override
+    public String name() {
+        return "parquet";
+    }
+
+    @Override
+    public boolean filesMayGrow() {
+        return false;
+    }
+
+    /** Waits for the end of a followed file that is still being written. */
+    @Override
+    public @Nullable RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException {
+        Location path = file.path();
+        long size = file.bytes()
+                .size()
+                .orElseThrow(() -> new ConnectException(path + " is compressed as a whole; uncompress it"));
+        if (size >= FILE_BYTES_MIN && textAt(file, size - MAGIC.length()).equals(MAGIC)) {
+            return new ParquetRows(
+                    path,
+                    new ParquetInput(file.bytes(), size),
+                    hasFolderFields ? FolderFields.of(path) : Map.of(),
+                    schema -> shape(path, schema),
+                    position);
+        }
+        if (!MAGIC.startsWith(textAt(file, 0))) {
+            throw new ConnectException(path + " is no Parquet file, or is encrypted; check its type");
+        }
+        if (file.endIsFinal() || position != null) {
+            throw new ConnectException(path + " lacks the end of a Parquet file; write or copy it again");
+        }
+        if (!path.equals(awaited)) {
+            LOG.warn("{} lacks the end of a Parquet file, and is read once it has it", path);
+            awaited = path;
+        }
+        return null;
+    }
+
+    private static String textAt(SourceFile file, long offset) throws IOException {
+        return new String(file.bytes().read(offset, MAGIC.length()), UTF_8);
+    }
+
+    private RecordShape shape(Location path, Schema schema) {
+        try {
+            return new RecordShape(schema, key, config.timestampField());
+        } catch (IllegalArgumentException e) {
+            throw new ConnectException(path + ": " + Printable.line(String.valueOf(e.getMessage())), e);
+        }
+    }
+
+    @Override
+    public void check(SourceFile file) throws IOException {
+        RowCursor rows = read(file, null);
+        if (rows != null) {
+            rows.close();
+        }
+    }
+}
