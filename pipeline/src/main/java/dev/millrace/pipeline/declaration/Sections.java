@@ -253,7 +253,7 @@ final class Sections {
                 && part.get(NEGATED_CONDITION).word() == null;
     }
 
-    /** Returns settings over those of the layout that they name. */
+    /** Returns settings over those of the layout that they name. A layout for another format may replace the connector. */
     private Map<String, String> withLayout(Entry settings) {
         Map<String, String> own = settings.settings();
         String layout = own.remove(LAYOUT);
@@ -261,7 +261,11 @@ final class Sections {
                 layout == null
                         ? Map.of()
                         : layouts.read(layout, settings.get(LAYOUT).place(), variables));
+        String connector = complete.remove("layout.connector.class");
         complete.putAll(own);
+        if (connector != null) {
+            complete.put("connector.class", connector);
+        }
         return complete;
     }
 

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 final class Order {
     /** These sources tell when they have read all that is there, also if more keeps coming. */
     private static final Pattern CATCHES_UP =
-            Pattern.compile("dev\\.millrace\\.connector\\.(csv|jdbc|elasticsearch)\\..*");
+            Pattern.compile("dev\\.millrace\\.connector\\.(csv|files|jdbc|elasticsearch)\\..*");
 
     private final Input input;
     private final Map<String, Part> sources = new TreeMap<>();

@@ -17,8 +17,13 @@ import org.apache.kafka.common.header.Header;
 public final class DeadLetters {
 
     /** Headers with the reason of a failure: our sources', and Kafka Connect's (KIP-298). */
-    private static final List<String> REASON_HEADERS =
-            List.of("csv.reason", "social.reason", "__connect.errors.exception.message", "__streams.errors.message");
+    private static final List<String> REASON_HEADERS = List.of(
+            "csv.reason",
+            "json.reason",
+            "parquet.reason",
+            "social.reason",
+            "__connect.errors.exception.message",
+            "__streams.errors.message");
 
     private final Consumer<byte[], byte[]> reader;
 

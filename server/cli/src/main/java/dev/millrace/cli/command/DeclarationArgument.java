@@ -14,7 +14,8 @@ public final class DeclarationArgument {
     public static final String HELP =
             " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
 
-    private static final Pattern DATA_FILE = Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt)(\\.gz)?$");
+    private static final Pattern DATA_FILE =
+            Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt|jsonl|ndjson|parquet)(\\.gz|\\.zst)?$");
 
     private DeclarationArgument() {}
 

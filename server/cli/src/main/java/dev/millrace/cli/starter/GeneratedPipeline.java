@@ -7,6 +7,7 @@ import dev.millrace.pipeline.declaration.Variables;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -21,6 +22,7 @@ public final class GeneratedPipeline {
      */
     public record Input(
             Location location,
+            Choices choices,
             List<String> tables,
             List<String> key,
             @Nullable String where,
@@ -35,8 +37,19 @@ public final class GeneratedPipeline {
      */
     public record Output(
             Location location,
+            Choices choices,
             @Nullable String table,
             @Nullable String topic) {}
+
+    /**
+     * The type and the connector's settings of one end.
+     *
+     * @param type null for that of the location
+     */
+    public record Choices(@Nullable String type, Map<String, String> config) {
+
+        public static final Choices NONE = new Choices(null, Map.of());
+    }
 
     /** No argument can contain it. */
     private static final String MARK = "\0";
@@ -50,6 +63,7 @@ public final class GeneratedPipeline {
         input.location().requirePresent();
         String sourceName = input.location().sourceName();
         Map<String, Object> source = located(input.location(), "from.password");
+        choose(source, input.choices(), "from.");
         put(source, "tables", input.tables());
         put(source, "key", input.key());
         put(source, "where", input.where());
@@ -59,6 +73,7 @@ public final class GeneratedPipeline {
         parts.put("sources", Map.of(sourceName, source));
         if (output != null) {
             Map<String, Object> sink = located(output.location(), "to.password");
+            choose(sink, output.choices(), "to.");
             put(sink, "table", output.table());
             parts.put("sinks", Map.of(sourceName.equalsIgnoreCase("target") ? "sink" : "target", sink));
             // The keys below don't change the name: such a copy continues the one without them.
@@ -86,15 +101,28 @@ public final class GeneratedPipeline {
             put(part, "path", location.value());
             return part;
         }
+        part.put("url", withoutPasswords("url", location.value(), variable));
+        return part;
+    }
+
+    private void choose(Map<String, Object> part, Choices choices, String variablePrefix) {
+        put(part, "type", choices.type());
+        if (!choices.config().isEmpty()) {
+            Map<String, String> config = new TreeMap<>(choices.config());
+            config.replaceAll((setting, value) -> withoutPasswords(setting, value, variablePrefix + setting));
+            part.put("config", config);
+        }
+    }
+
+    private String withoutPasswords(String setting, String value, String variable) {
         int before = passwords.size();
-        String marked = LiteralSecrets.BY_NAME.replace("url", location.value(), password -> {
+        String marked = LiteralSecrets.BY_NAME.replace(setting, value, password -> {
             String numbered = variable + (passwords.size() == before ? "" : passwords.size() - before + 1);
             passwords.put(numbered, password);
             KnownSecrets.OF_PROCESS.add(KnownSecrets.Use.RUNNING, List.of(password));
             return MARK + numbered + MARK;
         });
-        part.put("url", Variables.escape(marked).replaceAll(MARK + "(.*?)" + MARK, "\\${$1}"));
-        return part;
+        return Variables.escape(marked).replaceAll(MARK + "(.*?)" + MARK, "\\${$1}");
     }
 
     private static void put(Map<String, Object> part, String key, @Nullable String value) {

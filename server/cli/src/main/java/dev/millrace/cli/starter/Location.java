@@ -1,16 +1,21 @@
 package dev.millrace.cli.starter;
 
 import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
+import dev.millrace.pipeline.plan.shortform.type.FileFormat;
 import dev.millrace.server.UserError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An argument that names data: a file, a glob, a folder, a database or a cluster.
+ * An argument that names data: a file, a glob, a folder, a bucket, a database or a cluster.
  *
  * @param value a URL, or an absolute path
  * @param database the file of an embedded database; null for other data
@@ -20,8 +25,8 @@ public record Location(
 
     private static final Pattern URL = Pattern.compile("(?is)jdbc:.*|[a-z][a-z0-9]+://.*");
     private static final Pattern DATABASE_FILE = Pattern.compile("(?is).*\\.(db|sqlite|sqlite3)");
-    private static final Pattern DATA_FILE =
-            Pattern.compile("(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet|xlsx?|ods)(\\.gz)?|.*\\.txt\\.gz");
+    private static final Pattern DATA_FILE = Pattern.compile(
+            "(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet|xlsx?|ods)(\\.gz|\\.zst)?|.*\\.(txt|json)\\.(gz|zst)");
 
     private static final int NAME_CHARS_MAX = 60;
 
@@ -59,7 +64,31 @@ public record Location(
 
     /** Returns whether this is a file, which holds one table. */
     public boolean isOneFile() {
-        return !isUrl && (DATA_FILE.matcher(value).matches() || value.endsWith(".txt"));
+        return isFiles() && (DATA_FILE.matcher(value).matches() || value.endsWith(".txt") || value.endsWith(".json"));
+    }
+
+    /** Returns whether this is a file, a glob or a folder, on a disk or in a bucket. */
+    public boolean isFiles() {
+        return !isUrl || value.matches("(?is)s3://.*");
+    }
+
+    /** Returns the type of the files in a local folder; null for other data, and if it has CSV files, which are the default. */
+    public @Nullable String typeOfFolder() throws IOException {
+        if (isUrl || !Files.isDirectory(Path.of(value))) {
+            return null;
+        }
+        for (FileFormat format : List.of(FileFormat.CSV, FileFormat.PARQUET, FileFormat.JSONL)) {
+            try (Stream<Path> files =
+                    Files.walk(Path.of(value).toRealPath(), format == FileFormat.CSV ? 1 : Integer.MAX_VALUE)) {
+                if (files.skip(1)
+                        .anyMatch(file -> String.valueOf(file.getFileName()).matches(format.namesInFolder()))) {
+                    return format == FileFormat.CSV ? null : format.typeName();
+                }
+            } catch (UncheckedIOException e) {
+                throw new UserError(value + " can't be listed (" + e.getCause() + "): check its rights", e);
+            }
+        }
+        return null;
     }
 
     /**
@@ -76,13 +105,13 @@ public record Location(
 
     /** Returns a name for a source that reads this location. The rows of files get a table with that name. */
     String sourceName() {
-        if (isUrl) {
+        if (!isFiles()) {
             return "source";
         }
         // The last file or folder with a name before its wildcards and extensions.
         Path path = Path.of(value);
         for (int i = path.getNameCount() - 1; i >= 0; i--) {
-            String stem = path.getName(i).toString().replaceFirst("(?is)(\\.[a-z]+)?(\\.gz)?$", "");
+            String stem = path.getName(i).toString().replaceFirst("(?is)(\\.[a-z]+)?(\\.gz|\\.zst)?$", "");
             stem = stem.replaceFirst("(?s)[*?].*", "");
             if (!stem.isEmpty()) {
                 String name = Normalizer.normalize(stem, Normalizer.Form.NFD)

@@ -65,7 +65,8 @@ public final class TemporaryPipeline implements AutoCloseable {
         String text = line.substring(file.toString().length()).replaceFirst("^(:\\d+)?: ", "");
         text = OTHER_KEY.matcher(text).replaceFirst("");
         text = KEY_WITH_OPTION.matcher(text).replaceAll("--$1");
-        return PART.matcher(text).replaceAll(this::argument).replace("add type:", "write a pipeline file with type:");
+        String typeOption = text.startsWith("sinks") ? "--to-type" : "--from-type";
+        return PART.matcher(text).replaceAll(this::argument).replace("add type:", "add " + typeOption);
     }
 
     private String argument(MatchResult part) {

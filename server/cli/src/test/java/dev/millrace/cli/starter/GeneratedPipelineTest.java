@@ -31,8 +31,15 @@ class GeneratedPipelineTest {
 
     private GeneratedPipeline copy(String from, String to, List<String> tables, String where, boolean follow) {
         return new GeneratedPipeline(
-                new Input(Location.of(from, folder), tables, List.of(), where, follow, null),
-                new Output(Location.of(to, folder), null, null));
+                new Input(
+                        Location.of(from, folder),
+                        GeneratedPipeline.Choices.NONE,
+                        tables,
+                        List.of(),
+                        where,
+                        follow,
+                        null),
+                new Output(Location.of(to, folder), GeneratedPipeline.Choices.NONE, null, null));
     }
 
     private GeneratedPipeline copy(String from, String to) {

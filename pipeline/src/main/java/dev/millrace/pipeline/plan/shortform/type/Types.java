@@ -17,13 +17,19 @@ import java.util.stream.Stream;
 public final class Types {
 
     private static final List<SourceType> SOURCES = List.of(
-            new CsvSource(), new JdbcSource(), new ElasticsearchSource(), new SocialSource(), new DatagenSource());
-    private static final List<SinkType> SINKS = List.of(new CsvSink(), new JdbcSink(), new ElasticsearchSink());
-
-    private static final Map<String, String> BY_EXTENSION = Map.of(
-            "csv", "csv", "tsv", "csv", "tab", "csv", "psv", "csv", "txt", "csv", "jsonl", "jsonl", "ndjson", "jsonl",
-            "parquet", "parquet");
-    private static final Set<String> UNSUPPORTED = Set.of("jsonl", "parquet");
+            new FileSource(FileFormat.CSV),
+            new FileSource(FileFormat.JSONL),
+            new FileSource(FileFormat.PARQUET),
+            new JdbcSource(),
+            new ElasticsearchSource(),
+            new SocialSource(),
+            new DatagenSource());
+    private static final List<SinkType> SINKS = List.of(
+            new FileSink(FileFormat.CSV),
+            new FileSink(FileFormat.JSONL),
+            new FileSink(FileFormat.PARQUET),
+            new JdbcSink(),
+            new ElasticsearchSink());
     private static final Set<String> DATABASE_EXTENSIONS = Set.of("db", "sqlite", "sqlite3");
     private static final Set<String> SPREADSHEET_EXTENSIONS = Set.of("xlsx", "xls", "ods");
 
@@ -107,17 +113,20 @@ public final class Types {
         if (name == null && !endpoint.paths().isEmpty()) {
             name = endpoint.paths().stream()
                     .map(path -> ofPath(path, endpoint.at("path")))
-                    .reduce((first, next) -> UNSUPPORTED.contains(next) ? next : first)
+                    .reduce((first, next) -> sameType(first, next, endpoint.at("path")))
                     .orElseThrow();
         }
         if (name == null) {
             throw endpoint.place().error("has no path, url or type: set path for files, or url for a database");
         }
-        if (UNSUPPORTED.contains(name.toLowerCase(Locale.ROOT))) {
-            throw endpoint.at(endpoint.type() == null ? "path" : "type")
-                    .error(name + " files are not supported yet: use CSV, or name a connector class in type:");
-        }
         return name;
+    }
+
+    private static String sameType(String first, String next, Place place) {
+        if (!first.equals(next)) {
+            throw place.error("has " + first + " and " + next + " files: give each format a source of its own");
+        }
+        return first;
     }
 
     private static String ofUrl(String url, Place place) {
@@ -129,21 +138,20 @@ public final class Types {
                 throw place.error("is no JDBC URL: write jdbc:" + (scheme.startsWith("p") ? "postgresql" : scheme)
                         + "://HOST/DATABASE?user=NAME&password=SECRET");
             case "sqlite", "h2" -> throw place.error("is no JDBC URL: write jdbc:" + scheme + ":FILE");
-            case "s3", "gs", "abfs" ->
-                throw place.error("buckets are not supported yet: use files, or name a connector class in type:");
+            case "s3" -> ofFiles(url, place);
+            case "gs", "abfs" ->
+                throw place.error(
+                        "only S3 and compatible stores are supported: write s3://BUCKET/PATH, or name a connector class in type:");
             default ->
                 throw place.error(
                         url.startsWith("${")
                                 ? "a reference does not show its type: add type: jdbc or type: elasticsearch"
-                                : "begins with neither jdbc:, http: nor https: correct it, or write path: for a file");
+                                : "begins with neither jdbc:, s3:, http: nor https: correct it, or write path: for a file");
         };
     }
 
-    /** A path without an extension is a folder. */
     private static String ofPath(String path, Place place) {
-        if (path.matches("(?s)(?i)jdbc:.*|[a-z0-9]{2,}://.*")) {
-            throw place.error("is a URL: write url: in place of path:");
-        }
+        FilePath.requireNoUrl(path, place);
         String extension = FilePath.extension(path);
         if (DATABASE_EXTENSIONS.contains(extension)) {
             throw place.error("is a database: write url: \"jdbc:sqlite:" + path + "\" in place of path:");
@@ -151,12 +159,18 @@ public final class Types {
         if (SPREADSHEET_EXTENSIONS.contains(extension)) {
             throw place.error("spreadsheets are not supported: use a CSV file, which their programs open and save");
         }
-        String type = extension.isEmpty() ? "csv" : BY_EXTENSION.get(extension);
-        if (type == null) {
-            throw place.error(
-                    "no type is known for ." + extension + ": add type: csv for CSV files or a folder of them");
-        }
-        return type;
+        return ofFiles(path, place);
+    }
+
+    /** A path without an extension is a folder of CSV files. */
+    private static String ofFiles(String path, Place place) {
+        String extension = FilePath.extension(path);
+        return extension.isEmpty()
+                ? "csv"
+                : FileFormat.ofPath(path)
+                        .orElseThrow(() ->
+                                place.error("no type is known for ." + extension + ": add type: csv, jsonl or parquet"))
+                        .typeName();
     }
 
     private static String className(Endpoint endpoint, String name, Stream<String> types) {

@@ -51,7 +51,8 @@ public final class CopyCommand implements Command {
 
     @Override
     public String description() {
-        return "Copies rows exactly once. FROM and TO are CSV files, folders, database files such as shop.db, JDBC URLs or the"
+        return "Copies rows exactly once. FROM and TO are CSV, JSON Lines or Parquet files or folders, also as s3://BUCKET/PATH,"
+                + " database files such as shop.db, JDBC URLs or the"
                 + " URLs of Elasticsearch; FROM may be a glob in quotes. The same command again continues the copy.";
     }
 
@@ -70,6 +71,8 @@ public final class CopyCommand implements Command {
                 .addOption(Command.flag("follow", "Go on with new rows until the command is stopped."))
                 .addOption(Command.valued(
                         "cursor", "COLUMN", "The timestamp column by which new and changed rows of a table are found."))
+                .addOptions(DataOptions.choiceOptions("from", "FROM"))
+                .addOptions(DataOptions.choiceOptions("to", "TO"))
                 .addOption(Command.flag("fresh", "Forget the earlier runs of this copy, and read all rows again."))
                 .addOption(Command.valued("save", "FILE", "Also write the pipeline's file, without passwords."))
                 .addOption(Command.flag("dry-run", "Print the pipeline, and copy nothing."))
@@ -118,12 +121,15 @@ public final class CopyCommand implements Command {
         Location to = DataOptions.location(arguments.get(1));
         String table = DataOptions.text(invocation, "table").orElse(null);
         boolean oneTarget = table != null || to.isOneFile();
-        return new GeneratedPipeline(input, new Output(to, table, oneTarget ? onlyTopic(input, invocation) : null));
+        var choices = new GeneratedPipeline.Choices(
+                DataOptions.text(invocation, "to-type").orElse(null), invocation.assignments("to-config"));
+        return new GeneratedPipeline(
+                input, new Output(to, choices, table, oneTarget ? onlyTopic(input, invocation) : null));
     }
 
     /** Returns the topic of a database's only table; null if the arguments name the one file or table. */
     private static @Nullable String onlyTopic(Input input, Invocation invocation) throws UsageException, IOException {
-        if (!input.location().isUrl()
+        if (input.location().isFiles()
                 || (input.tables().size() == 1 && !input.tables().get(0).contains("*"))) {
             return null;
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
 
 /** The arguments and options by which {@code copy} and {@code preview} name data. */
 final class DataOptions {
@@ -28,13 +29,30 @@ final class DataOptions {
                 "tables", "NAME[,NAME...]", "The tables or indexes to read; * stands for any text. Default: all.");
     }
 
+    /** Returns the options for the type and the settings of the end {@code from} or {@code to}. */
+    static Options choiceOptions(String end, String argument) {
+        return new Options()
+                .addOption(Command.valued(
+                        end + "-type",
+                        "TYPE",
+                        "csv, jsonl or parquet: the files of " + argument + ", if its name does not tell."))
+                .addOption(Command.valued(
+                        end + "-config",
+                        "SETTING=VALUE",
+                        "A setting of the connector for " + argument + ". May be given several times."));
+    }
+
     static Location location(String argument) {
         return Location.of(argument, Path.of("").toAbsolutePath());
     }
 
-    static GeneratedPipeline.Input input(String argument, Invocation invocation) throws UsageException {
+    static GeneratedPipeline.Input input(String argument, Invocation invocation) throws UsageException, IOException {
+        Location location = location(argument);
+        Optional<String> type = text(invocation, "from-type");
         return new GeneratedPipeline.Input(
-                location(argument),
+                location,
+                new GeneratedPipeline.Choices(
+                        type.isPresent() ? type.get() : location.typeOfFolder(), invocation.assignments("from-config")),
                 names(invocation, "tables"),
                 names(invocation, "key"),
                 text(invocation, "where").orElse(null),

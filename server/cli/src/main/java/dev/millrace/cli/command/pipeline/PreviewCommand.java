@@ -1,5 +1,7 @@
 package dev.millrace.cli.command.pipeline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.command.BrokerOptions;
 import dev.millrace.cli.command.Command;
@@ -17,6 +19,7 @@ import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
@@ -32,6 +36,8 @@ import org.apache.commons.cli.Options;
 public final class PreviewCommand extends ResultCommand {
 
     private static final int RECORDS_MAX = 10_000;
+    private static final int HEAD_BYTES = 1 << 20;
+    private static final Pattern CONNECTOR_KEY = Pattern.compile("connector\\.class|\"config\"");
 
     @Override
     public String name() {
@@ -45,7 +51,7 @@ public final class PreviewCommand extends ResultCommand {
 
     @Override
     public String description() {
-        return "Prints the columns and first rows of a CSV file, a database file or a URL. For a connector file or a pipeline,"
+        return "Prints the columns and first rows of a CSV, JSON or Parquet file, a database file or a URL. For a connector file or a pipeline,"
                 + " prints a connector's first records after each stage. Commits nothing.";
     }
 
@@ -55,6 +61,7 @@ public final class PreviewCommand extends ResultCommand {
                 .addOption(Command.valued(
                         "connector", "NAME", "The connector, if PATH is a folder or pipeline with several."))
                 .addOption(DataOptions.tablesOption())
+                .addOptions(DataOptions.choiceOptions("from", "PATH"))
                 .addOption(Command.valued("records", "N", "The number of records. Default: 5."))
                 .addOption(Command.valued(
                         "timeout", "SECONDS", "The longest wait for the source or the broker. Default: 15."))
@@ -97,9 +104,9 @@ public final class PreviewCommand extends ResultCommand {
         return new Result(Map.of("records", records), lines, failed == 0 ? 0 : 1);
     }
 
-    /** A text file and a folder are data if they declare no connector. */
+    /** A text file, a JSON file and a folder are data if they declare no connector. */
     private static boolean isData(String argument, Invocation invocation) throws UsageException, IOException {
-        if (Location.looksLikeData(argument)) {
+        if (Location.looksLikeData(argument) || invocation.has("from-type")) {
             return true;
         }
         Path path = Path.of(argument);
@@ -107,8 +114,16 @@ public final class PreviewCommand extends ResultCommand {
             try (Stream<Path> files = Files.list(path)) {
                 List<String> names =
                         files.map(file -> String.valueOf(file.getFileName())).toList();
-                return names.stream().anyMatch(Location::looksLikeData)
+                return names.stream().anyMatch(name -> Location.looksLikeData(name) || name.contains("="))
                         && names.stream().noneMatch(name -> name.matches("pipeline\\.yaml|[^.].*\\.(json|properties)"));
+            }
+        }
+        if (argument.endsWith(".json") && Files.isRegularFile(path)) {
+            try (InputStream file = Files.newInputStream(path)) {
+                // Without its zeros, UTF-16 matches too.
+                return !CONNECTOR_KEY
+                        .matcher(new String(file.readNBytes(HEAD_BYTES), UTF_8).replace("\0", ""))
+                        .find();
             }
         }
         return argument.endsWith(".txt")

@@ -56,6 +56,7 @@ export function shortName(className) {
  */
 export function pluginLabel(className) {
   return shortName(className).replace(/^Confluent(?=.)/, '$& ').replace(/Csv|Jdbc/, name => name.toUpperCase())
+    .replace(/^JsonLines/, 'JSON Lines')
     .replace(/(?<=.)(Source|Sink)$/, type => ` ${type.toLowerCase()}`);
 }
 

@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
-/** Rows of CSV files, with detected types and with null for an empty cell. */
-final class CsvSource implements SourceType {
+/** Rows of files in a folder or a bucket, with detected types. */
+record FileSource(FileFormat format) implements SourceType {
 
     private static final String PATH = "input.path";
     private static final String NAMES = "input.file.pattern";
     private static final String FOLLOW = "follow";
+    private static final String RECURSIVE = "input.path.walk.recursively";
     private static final String DETECTION = "schema.generation.enabled";
 
     /** The commas of a glob's alternatives stay as they are. */
@@ -26,55 +27,66 @@ final class CsvSource implements SourceType {
 
     @Override
     public String name() {
-        return "csv";
+        return format.typeName();
     }
 
     @Override
     public String connectorClass() {
-        return "dev.millrace.connector.csv.CsvSourceConnector";
+        return format.sourceClass();
     }
 
     @Override
     public Set<String> keys() {
-        return Set.of("path");
+        return Set.of("path", "url");
     }
 
     @Override
     public void translate(Source source, Draft draft) {
         Endpoint endpoint = source.endpoint();
-        Place path = endpoint.at("path");
-        if (endpoint.paths().isEmpty() && !draft.isGiven(PATH)) {
+        Place path = FilePath.place(endpoint);
+        if (FilePath.typed(endpoint).isEmpty() && !draft.isGiven(PATH)) {
             throw path.error("is missing: name a file, a glob or a folder");
         }
         draft.set(
-                PATH,
-                endpoint.paths().stream()
-                        .map(typed -> escape(FilePath.resolve(draft.directory(), typed, path)))
-                        .collect(Collectors.joining(",")),
-                path);
-        List<String> extensions =
-                endpoint.paths().stream().map(FilePath::extension).distinct().toList();
-        if (!extensions.equals(List.of("csv"))) {
-            draft.set(NAMES, "(?i).*\\.(csv|tsv)(\\.gz)?", path);
-        }
-        if (extensions.equals(List.of("tsv")) && endpoint.paths().stream().noneMatch(typed -> typed.endsWith("}"))) {
-            draft.set("csv.separator.char", "9", path);
-        }
+                PATH, FilePath.resolved(draft).stream().map(FileSource::escape).collect(Collectors.joining(",")), path);
         draft.set("topic", source.topicName(), endpoint.at("topic"));
+        if (format == FileFormat.CSV) {
+            translateCsv(source, draft);
+        } else {
+            draft.set(RECURSIVE, "true");
+            source.key().forEach(column -> draft.add("key.fields", column, endpoint.at("key")));
+        }
+        if (source.follow() != null) {
+            draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
+        }
+        if (source.follows() && endpoint.url() != null) {
+            draft.set("empty.poll.wait.ms", "5000"); // Each listing has a price.
+        }
+        draft.set("exactly.once.support", "required");
+    }
+
+    /** An empty cell is null. */
+    private static void translateCsv(Source source, Draft draft) {
+        Endpoint endpoint = source.endpoint();
+        List<String> paths = FilePath.typed(endpoint);
+        List<String> extensions =
+                paths.stream().map(FilePath::extension).distinct().toList();
+        if (!extensions.equals(List.of("csv"))) {
+            draft.set(NAMES, FileFormat.CSV.namesInFolder(), FilePath.place(endpoint));
+        }
+        if (extensions.equals(List.of("tsv")) && paths.stream().noneMatch(typed -> typed.endsWith("}"))) {
+            draft.set("csv.separator.char", "9", FilePath.place(endpoint));
+        }
         draft.set(DETECTION, "true");
         draft.set("schema.generation.exact", "true");
         draft.set("csv.null.field.indicator", "EMPTY_SEPARATORS");
         draft.set("csv.skip.null.rows", "true");
-        if (source.follow() != null) {
-            draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
-        }
         // A generated key is a struct, which tells a sink the name of a single column too.
         String key = draft.isGiven(DETECTION) ? "key.fields" : "schema.generation.key.fields";
         for (String column : source.key()) {
             draft.add(key, column, endpoint.at("key"));
             draft.set("field." + column + ".optional", "false", endpoint.at("key"));
         }
-        draft.set("exactly.once.support", "required");
     }
 
     private static String escape(String path) {
@@ -100,7 +112,9 @@ final class CsvSource implements SourceType {
 
     @Override
     public void requireColumn(String column, Place origin, Draft draft) {
-        draft.add("required.columns", column, origin);
+        if (format == FileFormat.CSV) {
+            draft.add("required.columns", column, origin);
+        }
     }
 
     @Override
@@ -111,19 +125,24 @@ final class CsvSource implements SourceType {
     }
 
     /** Returns whether a connector of any type would read this file, if it existed. */
-    static boolean reads(Map<String, String> source, Path file) {
-        if (!(Types.ofSource(source) instanceof CsvSource)) {
+    static boolean reads(Map<String, String> source, String file) {
+        if (!(Types.ofSource(source) instanceof FileSource type)) {
             return false;
         }
         try {
-            boolean fitsFolder = String.valueOf(file.getFileName()).matches(source.getOrDefault(NAMES, ".*\\.csv"));
+            int slash = file.lastIndexOf('/');
+            boolean fitsFolder = file.substring(slash + 1)
+                    .matches(source.getOrDefault(
+                            NAMES, type.format == FileFormat.CSV ? ".*\\.csv" : type.format.namesInFolder()));
+            boolean isRecursive = type.format != FileFormat.CSV && Boolean.parseBoolean(source.get(RECURSIVE));
             for (String escaped : source.getOrDefault(PATH, "").split("(?<!\\\\),(?![^{]*})", -1)) {
                 String entry = escaped.replace("\\,", ",").strip();
-                if (entry.equals(file.toString())
-                        || (fitsFolder && entry.equals(String.valueOf(file.getParent())))
+                if (entry.equals(file)
+                        || (fitsFolder && file.startsWith(entry + "/") && (isRecursive || entry.length() == slash))
                         || FileSystems.getDefault()
-                                .getPathMatcher("glob:" + entry.replace("/**/", "/**"))
-                                .matches(file)) {
+                                .getPathMatcher(
+                                        "glob:" + entry.replace("://", ":/").replace("/**/", "/**"))
+                                .matches(Path.of(file))) {
                     return true;
                 }
             }

@@ -3,47 +3,45 @@ package dev.millrace.pipeline.plan.shortform.type;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.plan.Input;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** One CSV file, or a folder with files for each topic. */
-final class CsvSink implements SinkType {
+/** One file, or a folder with files for each topic, on a disk or in a bucket. */
+record FileSink(FileFormat format) implements SinkType {
 
     private static final String FOLDER = "output.path";
     private static final String TEMPLATE = "file.name.template";
     private static final String TABLES = "table.topics";
     private static final String TOPIC = "{{topic}}";
     private static final String SUFFIX = "{{suffix}}";
-    private static final Set<String> EXTENSIONS = Set.of("csv", "tsv", "tab", "psv", "txt");
     private static final Map<String, String> SEPARATORS = Map.of("tsv", "9", "tab", "9", "psv", "|");
 
     @Override
     public String name() {
-        return "csv";
+        return format.typeName();
     }
 
     @Override
     public String connectorClass() {
-        return "dev.millrace.connector.csv.CsvSinkConnector";
+        return format.sinkClass();
     }
 
     @Override
     public Set<String> keys() {
-        return Set.of("path", "table");
+        return Set.of("path", "url", "table");
     }
 
     @Override
     public void translate(Sink sink, Input input, Draft draft) {
-        Place place = sink.endpoint().at("path");
-        List<String> paths = sink.endpoint().paths();
+        Place place = FilePath.place(sink.endpoint());
+        List<String> paths = FilePath.typed(sink.endpoint());
         if (paths.size() != 1 || paths.get(0).matches("(?s).*[*?].*")) {
             throw place.error((paths.isEmpty() ? "is missing" : "is a list or glob") + ": name one file or folder");
         }
-        String folder = FilePath.resolve(draft.directory(), paths.get(0), place);
+        String folder = FilePath.resolved(draft).get(0);
         String file = sink.table() == null ? TOPIC : sink.table();
         if (isOneFile(sink)) {
             if (sink.table() != null) {
@@ -52,8 +50,12 @@ final class CsvSink implements SinkType {
             if (!input.isOneTopic()) {
                 throw place.error("one file can't hold " + input.topics() + ": name a folder, or one topic in from:");
             }
-            file = String.valueOf(Path.of(folder).getFileName());
-            folder = String.valueOf(Path.of(folder).getParent());
+            if (hasFolders(draft)) {
+                throw place.error("one file has no folders by time or field: name a folder");
+            }
+            int slash = folder.lastIndexOf('/');
+            file = folder.substring(slash + 1);
+            folder = slash < 0 ? "." : folder.substring(0, Math.max(1, slash));
         }
         draft.set(FOLDER, folder, place);
         nameFiles(file, sink.table() == null ? place : sink.endpoint().at("table"), draft);
@@ -63,20 +65,34 @@ final class CsvSink implements SinkType {
             draft.set("rotate.idle.ms", "30000");
             draft.set("file.replace", "true");
         }
-        draft.set("csv.keep.formulas", "true");
+        if (format == FileFormat.CSV) {
+            draft.set("csv.keep.formulas", "true");
+        }
     }
 
-    private static void nameFiles(String file, Place place, Draft draft) {
-        String extension = FilePath.extension(file);
-        String name = EXTENSIONS.contains(extension) ? file : file + ".csv";
-        int dot = name.lastIndexOf('.', name.length() - (FilePath.isCompressed(name) ? ".gz".length() + 1 : 1));
-        draft.set(TEMPLATE, name.substring(0, dot) + SUFFIX + name.substring(dot), place);
-        if (FilePath.isCompressed(name)) {
-            draft.set("file.compression.type", "gzip", place);
+    /** With folders by time or field, each target has a folder above them, which a warehouse reads as a table. */
+    private void nameFiles(String file, Place place, Draft draft) {
+        String name = format.isFile(file) ? file : file + "." + format.typeName();
+        Optional<String> compression = FilePath.compression(name);
+        if (compression.isPresent() && format == FileFormat.PARQUET) {
+            throw place.error("a Parquet file compresses its own pages: end its name in .parquet");
         }
-        if (SEPARATORS.containsKey(extension)) {
-            draft.set("csv.separator.char", SEPARATORS.get(extension), place);
+        int dot = name.lastIndexOf('.', compression.isPresent() ? name.lastIndexOf('.') - 1 : name.length());
+        String stem = name.substring(0, dot);
+        draft.set(
+                TEMPLATE,
+                (hasFolders(draft) ? stem + "/" + stem + "-{{partition}}-{{start_offset:padding=true}}" : stem + SUFFIX)
+                        + name.substring(dot),
+                place);
+        compression.ifPresent(type -> draft.set("file.compression.type", type, place));
+        String separator = SEPARATORS.get(FilePath.extension(name));
+        if (separator != null) {
+            draft.set("csv.separator.char", separator, place);
         }
+    }
+
+    private static boolean hasFolders(Draft draft) {
+        return draft.isGiven("partition.field.name") || draft.isGiven("path.format");
     }
 
     @Override
@@ -86,7 +102,7 @@ final class CsvSink implements SinkType {
 
     @Override
     public boolean isOneFile(Sink sink) {
-        return sink.endpoint().paths().stream().anyMatch(path -> EXTENSIONS.contains(FilePath.extension(path)));
+        return FilePath.typed(sink.endpoint()).stream().anyMatch(format::isFile);
     }
 
     @Override
@@ -102,7 +118,7 @@ final class CsvSink implements SinkType {
 
     @Override
     public boolean keepLastRows(List<String> topics, Draft draft) {
-        if (draft.isGiven(TABLES) || draft.isGiven(TEMPLATE)) {
+        if (draft.isGiven(TABLES) || hasFolders(draft) || draft.isGiven(TEMPLATE)) {
             return false;
         }
         draft.set(TABLES, String.join(",", topics));
@@ -112,11 +128,11 @@ final class CsvSink implements SinkType {
     @Override
     public Optional<String> conflict(
             Map<String, String> sink, Input input, Map<String, String> source, List<Topics> own) {
-        Path folder = Path.of(sink.getOrDefault(FOLDER, ""));
+        String folder = sink.getOrDefault(FOLDER, "").replaceFirst("/*$", "/");
         String template = sink.getOrDefault(TEMPLATE, "").replace(SUFFIX, "");
         boolean isRead = input.topics().stream()
-                .map(topics -> folder.resolve(template.replace(TOPIC, topics.isOne() ? topics.target() : "table")))
-                .anyMatch(file -> CsvSource.reads(source, file));
+                .map(topics -> folder.concat(template.replace(TOPIC, topics.isOne() ? topics.target() : "table")))
+                .anyMatch(file -> FileSource.reads(source, file));
         return isRead ? Optional.of("choose another path") : Optional.empty();
     }
 }
