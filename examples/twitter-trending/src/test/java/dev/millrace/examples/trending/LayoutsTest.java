@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.millrace.connector.csv.CsvSourceConnector;
 import dev.millrace.connector.csv.CsvSourceTask;
+import dev.millrace.connector.files.JsonLinesSourceConnector;
 import dev.millrace.examples.trending.StraightComputation.Tweet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,9 +21,11 @@ import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +72,21 @@ class LayoutsTest {
         compare(path, layout);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            x-api-v1|1577820376000|3|{"id_str":"1212092628029698048","created_at":"Tue Dec 31 19:26:16 +0000 2019","user":{"screen_name":"7"},"text":"#ja","extended_tweet":{"full_text":"#java"},"favorite_count":3}
+            x-api-v2|1577820376000|3|{"data":[{"id":"1212092628029698048","created_at":"2019-12-31T19:26:16.000Z","author_id":"7","text":"#java","public_metrics":{"like_count":3}}],"meta":{}}
+            x-api-v2|1577820376771|0|{"id":"1212092628029698048","author_id":"7","text":"#ja","note_tweet":{"text":"#java"}}
+            """)
+    void takes_the_json_of_the_api_and_sets_its_other_messages_aside(
+            String layout, long timeMs, int likes, String line, @TempDir Path folder) throws IOException {
+        List<SourceRecord> records =
+                read(settings(layout, Files.writeString(folder.resolve("a.jsonl"), line + "\n{\"limit\":{}}")));
+        assertThat(records).extracting(SourceRecord::topic).containsExactly("tweets", "malformed");
+        assertThat(tweet((Struct) records.get(0).value()))
+                .isEqualTo(new Tweet(1212092628029698048L, timeMs, "7", "#java", likes, 0));
+    }
+
     private static void compare(Path file, String layout) throws IOException {
         StraightComputation.Result expected = StraightComputation.of(file, layout);
         List<Tweet> tweets = new ArrayList<>();
@@ -109,7 +127,9 @@ class LayoutsTest {
     }
 
     private static List<SourceRecord> read(Map<String, String> settings) {
-        CsvSourceTask task = new CsvSourceTask();
+        SourceTask task = settings.containsKey("layout.connector.class")
+                ? new JsonLinesSourceConnector.ReadingTask()
+                : new CsvSourceTask();
         task.initialize(new NoOffsets());
         task.start(settings);
         List<SourceRecord> records = new ArrayList<>();

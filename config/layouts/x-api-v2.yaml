@@ -1,0 +1,21 @@
+# Posts of X's API 2 as JSON: pages or events with the field "data", or bare posts. A post without created_at has its time in its id.
+layout.connector.class: dev.millrace.connector.files.JsonLinesSourceConnector
+json.records.field: data
+row.max.bytes: 16777216
+fields: id,created_at,user,text,likes,replies
+field.id.path: id
+field.id.type: int64
+field.created_at.path: created_at,id
+field.created_at.type: int64
+field.created_at.format: iso-8601,snowflake
+field.created_at.optional: false
+field.user.path: author.username,author_id
+field.text.path: note_tweet.text,text
+field.text.optional: false
+field.likes.path: public_metrics.like_count
+field.likes.type: int32
+field.likes.default: "0"
+field.replies.path: public_metrics.reply_count
+field.replies.type: int32
+field.replies.default: "0"
+timestamp.field: created_at
