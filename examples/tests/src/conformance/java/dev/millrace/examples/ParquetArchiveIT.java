@@ -38,8 +38,9 @@ class ParquetArchiveIT {
     @Test
     void later_nested_fields_pass_through_the_registry(@TempDir Path folder) throws IOException {
         try (var terminal = new Terminal(folder)) {
-            for (String line :
-                    List.of("{'a':{'x':1},'z':{'y':1},'n':null}", "{'a':{'b':{'c':2}},'z':{'y':1.5},'n':{'o':1}}")) {
+            for (String line : List.of(
+                    "{'a':{'x':1},'z':{'y':1},'n':null,'l':[],'m':[[1]]}",
+                    "{'a':{'b':{'c':2}},'z':{'y':1.5},'n':{'o':1},'l':[{'k':3}],'m':[[1.5]]}")) {
                 Files.writeString(
                         terminal.resolve("a.jsonl"),
                         line.replace('\'', '"') + "\n",
@@ -52,7 +53,8 @@ class ParquetArchiveIT {
                             .replace('"', '\'')
                             .lines())
                     .hasSize(2)
-                    .anyMatch(line -> line.contains("'b':{'c':2}},'z':{'y':1.5},'n':{'o':1}"));
+                    .anyMatch(
+                            line -> line.contains("'b':{'c':2}},'z':{'y':1.5},'n':{'o':1},'l':[{'k':3}],'m':[[1.5]]"));
         }
     }
 }

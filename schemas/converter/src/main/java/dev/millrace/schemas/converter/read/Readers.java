@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Field;
@@ -113,11 +114,14 @@ final class Readers {
         return decoding;
     }
 
+    private Decoding used(Schema type, JsonProperties holder) throws ValueException {
+        return holder.propsContainsKey(Props.USED_BRANCHES) && type.isUnion()
+                ? union(type.getTypes(), AvroTypes.usedBranches(type, holder), true)
+                : of(type);
+    }
+
     private Decoding field(Schema.Field field) throws ValueException {
-        Decoding decoding =
-                field.propsContainsKey(Props.USED_BRANCHES) && field.schema().isUnion()
-                        ? union(field.schema().getTypes(), AvroTypes.usedBranches(field), true)
-                        : of(field.schema());
+        Decoding decoding = used(field.schema(), field);
         var schema = ConnectSchemas.plusParameters(decoding.schema(), ConnectSchemas.carriedParameters(field));
         return Defaults.ofField(decoding.with(schema), field);
     }
@@ -145,7 +149,7 @@ final class Readers {
     }
 
     private Decoding array(Schema type) throws ValueException {
-        Decoding element = of(type.getElementType());
+        Decoding element = used(type.getElementType(), type);
         return new Decoding(ConnectSchemas.described(SchemaBuilder.array(element.schema()), type), (in, schema) -> {
             List<@Nullable Object> list = new ArrayList<>();
             for (int count = in.readBlockCount(); count > 0; count = in.readBlockCount()) {

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -22,8 +23,13 @@ public final class AvroTypes {
 
     /** Returns the branches that the field has in records of this version. */
     public static List<Schema> usedBranches(Schema.Field field) {
-        List<Schema> branches = branches(field.schema());
-        return field.getObjectProp(Props.USED_BRANCHES) instanceof List<?> used
+        return usedBranches(field.schema(), field);
+    }
+
+    /** Returns the branches of a type that its field or array uses in this version. */
+    public static List<Schema> usedBranches(Schema type, JsonProperties holder) {
+        List<Schema> branches = branches(type);
+        return holder.getObjectProp(Props.USED_BRANCHES) instanceof List<?> used
                 ? branches.stream()
                         .filter(branch -> used.contains(branch.getFullName()))
                         .toList()

@@ -32,7 +32,7 @@ public final class Props {
     /** On a field: its name, where Avro forbids it. */
     public static final String FIELD_NAME = "millrace.name";
 
-    /** On a field: the branches of its union that records of this version use. The others are for older versions. */
+    /** On a field or an array: the branches of its union that records of this version use. The others are for older versions. */
     public static final String USED_BRANCHES = "millrace.types";
 
     /** On a map: the type of its keys as text, where they are more than plain strings. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -13,7 +14,7 @@ import org.apache.avro.SchemaCompatibility;
 /**
  * Extends a schema so that it reads the records of an older one. A new field without a default gets null, and a field of
  * another type gets the older types, as further branches of a union. The field names the branches that its own records use, so
- * they are read with the Connect schema that they were written with.
+ * they are read with the Connect schema that they were written with. The elements of an array are extended in the same way.
  */
 public final class Widening {
 
@@ -67,18 +68,18 @@ public final class Widening {
         return record;
     }
 
-    private Schema.Field field(Schema.Field own, Schema olderRecord) {
-        Schema.Field older = olderRecord.getField(own.name());
+    private Schema.Field field(Schema.Field given, Schema olderRecord) {
+        Schema.Field older = olderRecord.getField(given.name());
+        Schema.Field own = older == null
+                ? given
+                : new Schema.Field(given, withOlderElements(given.schema(), older.schema(), given));
         if (older == null ? own.hasDefaultValue() : reads(own.schema(), older.schema())) {
             return own;
         }
         List<Schema> branches = new ArrayList<>(AvroTypes.branches(own.schema()));
         List<String> used = branches.stream().map(Schema::getFullName).toList();
-        List<Schema> added = older == null
-                ? List.of(Schema.create(Schema.Type.NULL))
-                : AvroTypes.branches(older.schema()).stream()
-                        .filter(branch -> !used.contains(branch.getFullName()) && hasFreeNames(branch))
-                        .toList();
+        List<Schema> added =
+                older == null ? List.of(Schema.create(Schema.Type.NULL)) : otherBranches(older.schema(), used);
         if (added.isEmpty()) {
             return own;
         }
@@ -97,6 +98,40 @@ public final class Widening {
         }
         field.addProp(Props.USED_BRANCHES, used);
         return field;
+    }
+
+    /** A union has one array at most, so that array must read the older one's elements. */
+    private Schema withOlderElements(Schema own, Schema older, Schema.Field field) {
+        if (own.isUnion()) {
+            return Schema.createUnion(own.getTypes().stream()
+                    .map(branch -> withOlderElements(branch, older, field))
+                    .toList());
+        }
+        Optional<Schema> olderArray = AvroTypes.branches(older).stream()
+                .filter(branch -> branch.getType() == Schema.Type.ARRAY)
+                .findFirst();
+        if (own.getType() != Schema.Type.ARRAY
+                || AvroTypes.isEntryList(own)
+                || olderArray.isEmpty()
+                || reads(own, olderArray.get())) {
+            return own;
+        }
+        Schema olderElements = olderArray.get().getElementType();
+        List<Schema> branches =
+                new ArrayList<>(AvroTypes.branches(withOlderElements(own.getElementType(), olderElements, field)));
+        List<String> used = branches.stream().map(Schema::getFullName).toList();
+        if (branches.addAll(otherBranches(olderElements, used))) {
+            mixedFields.add(AvroTypes.connectName(field));
+        }
+        Schema array = withProperties(Schema.createArray(Schema.createUnion(branches)), own);
+        array.addProp(Props.USED_BRANCHES, used);
+        return array;
+    }
+
+    private List<Schema> otherBranches(Schema older, List<String> used) {
+        return AvroTypes.branches(older).stream()
+                .filter(branch -> !used.contains(branch.getFullName()) && hasFreeNames(branch))
+                .toList();
     }
 
     /** Another field may have the same named type, such as a decimal with a variable scale. */

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.avro.JsonProperties;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -64,7 +65,7 @@ final class Writers {
         }
         return switch (schema.type()) {
             case STRUCT -> struct(schema, type);
-            case ARRAY -> array(of(schema.valueSchema(), type.getElementType()));
+            case ARRAY -> array(used(schema.valueSchema(), type.getElementType(), type));
             default ->
                 type.getType() == MAP
                         ? map(
@@ -183,9 +184,11 @@ final class Writers {
     }
 
     private ValueWriter field(Schema schema, org.apache.avro.Schema.Field target) throws ValueException {
-        return target.schema().isUnion()
-                ? union(schema, target.schema().getTypes(), AvroTypes.usedBranches(target))
-                : of(schema, target.schema());
+        return used(schema, target.schema(), target);
+    }
+
+    private ValueWriter used(Schema schema, org.apache.avro.Schema type, JsonProperties holder) throws ValueException {
+        return type.isUnion() ? union(schema, type.getTypes(), AvroTypes.usedBranches(type, holder)) : of(schema, type);
     }
 
     /** Compiles a union of which only the {@code used} branches may be written. */
